@@ -4,7 +4,7 @@ from dataclasses import dataclass, field, fields
 from datetime import datetime
 from decimal import Decimal
 from functools import cache
-from typing import Any, ClassVar
+from typing import Any, ClassVar, dataclass_transform
 from uuid import UUID
 
 from shared.kernel.exact import json_number, nearest, nearest_count, with_decimals
@@ -52,11 +52,16 @@ def json_value(value: Any) -> Any:
     return value
 
 
-@dataclass(eq=False, kw_only=True)
-class Aggregate:
+@dataclass_transform(eq_default=False, kw_only_default=True, field_specifiers=(field,))
+class _Entity:
+    def __init_subclass__(cls) -> None:
+        dataclass(eq=False, kw_only=True)(cls)
+
+
+class Aggregate(_Entity):
     """An entity whose methods enforce its invariants and record domain events.
 
-    Loading an aggregate from the database records no events.
+    Every subclass is a keyword-only dataclass. Loading one from the database records no events.
     """
 
     _events: list[DomainEvent] = field(default_factory=list, init=False, repr=False)

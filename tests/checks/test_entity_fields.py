@@ -5,9 +5,12 @@ The check goes by the names of fields, because it does not know the types of var
 
 import ast
 from collections.abc import Iterator
+from importlib import import_module
 from pathlib import Path
 
 import pytest
+
+from shared.kernel.events import Aggregate
 
 ROOT = Path(__file__).parents[2]
 SOURCES = {
@@ -37,6 +40,23 @@ NOT_ENTITIES = {
 MUTABLE_TYPES = ("list", "dict", "set", "Counter", "defaultdict", "deque")
 
 
+def subclass_names(base: type) -> Iterator[str]:
+    for kind in base.__subclasses__():
+        yield kind.__name__
+        yield from subclass_names(kind)
+
+
+for name in SOURCES:
+    if "/domain/entities/" in name:
+        import_module(
+            name.partition("/src/")[2]
+            .removesuffix(".py")
+            .removesuffix("/__init__")
+            .replace("/", ".")
+        )
+AGGREGATES = set(subclass_names(Aggregate))
+
+
 def entity_fields() -> Iterator[tuple[str, str, str]]:
     """Yield the class, name and type of every field of an entity that is not frozen."""
     for name, path in SOURCES.items():
@@ -51,7 +71,9 @@ def entity_fields() -> Iterator[tuple[str, str, str]]:
 
 def is_mutable_dataclass(node: ast.ClassDef) -> bool:
     decorators = " ".join(map(ast.unparse, node.decorator_list))
-    return "dataclass" in decorators and "frozen=True" not in decorators
+    return node.name in AGGREGATES or (
+        "dataclass" in decorators and "frozen=True" not in decorators
+    )
 
 
 def assignments(source: str) -> Iterator[tuple[str, str, ast.Attribute]]:

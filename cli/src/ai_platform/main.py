@@ -47,12 +47,35 @@ cli = typer.Typer(
     rich_markup_mode=None,
     context_settings={"help_option_names": ["-h", "--help"]},
 )
-for command in (
-    *(up, services, database, migrate, backup, shops, keys, users, demo, catalog, chat),
-    *(jobs, queues, dead_letters, audit, doctor, scenarios, setup_link, media),
-    *(retention, master_key, ai_tests, self_test, go_live),
-):
-    command.register(cli)
+cli.command("up")(up.up)
+services.register(cli)
+cli.add_typer(database.commands, name="database")
+cli.command("migrate")(migrate.migrate)
+cli.command("backup")(backup.backup)
+cli.command("daily-backups")(backup.daily_backups)
+cli.command("restore")(backup.restore)
+cli.command("recovery-key")(backup.recovery_key)
+cli.add_typer(shops.commands, name="shops")
+cli.add_typer(keys.commands, name="keys")
+cli.add_typer(users.commands, name="users")
+cli.add_typer(demo.commands, name="demo")
+cli.add_typer(catalog.catalog_commands, name="catalog")
+cli.add_typer(catalog.customers_commands, name="customers")
+cli.command("chat")(chat.chat)
+cli.add_typer(jobs.commands, name="jobs")
+cli.add_typer(queues.commands, name="queues")
+cli.add_typer(dead_letters.commands, name="dead-letters")
+cli.command("audit")(audit.audit)
+cli.command("doctor")(doctor.doctor)
+cli.add_typer(scenarios.commands, name="scenarios")
+cli.command("setup-link")(setup_link.setup_link)
+cli.add_typer(media.commands, name="media")
+cli.command("retention")(retention.retention)
+cli.add_typer(master_key.commands, name="master-key")
+cli.command("ai-tests")(ai_tests.compare)
+cli.command("self-test")(self_test.self_test)
+cli.command("check-heartbeat")(self_test.check_heartbeat)
+cli.command("go-live")(go_live.go_live)
 
 
 def _print_version(requested: bool) -> None:

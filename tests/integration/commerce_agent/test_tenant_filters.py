@@ -163,7 +163,6 @@ async def test_nothing_of_another_tenant_is_changed(
         await work.messages.revoke(theirs.message, at=await work.now())
         answered = await work.messages.answer(conversation.id, [theirs.message], by=ReplyId(REPLY))
         assert (answered.count, answered.oldest_waiting) == (0, None)
-        assert not await work.turns.append_step(theirs.turn, SAID, lease)
         assert not await work.commit_step(theirs.turn, SAID, lease)
         await work.turns.show(conversation.id, [Handle(code="p1", product_id=ProductId(REPLY))])
         await work.turns.end(theirs.turn, TurnOutcome.NOTHING_LEFT)

@@ -12,7 +12,6 @@ from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap
 from commerce_agent.infrastructure.persistence.base.lazy import store_names, tenant_store
 from commerce_agent.infrastructure.persistence.customers.repository import SqlCustomerRepository
-from commerce_agent.infrastructure.persistence.turns.repository import SqlTurnStore
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
 from tests.support import rows
@@ -45,35 +44,17 @@ async def test_declaring_a_store_is_enough_for_it_to_be_written(database, test_d
     assert await names(test_database, "domain_events") == ["customer.created"]
 
 
-def test_a_replaced_store_keeps_its_position_in_the_flush_order():
-    class Replacing(SqlUnitOfWork):
-        customers = tenant_store(SqlCustomerRepository)
-
-    assert store_names(Replacing) == store_names(SqlUnitOfWork)
-
-
 @pytest.mark.parametrize(("epoch", "is_stored"), [(0, True), (7, False)])
-async def test_a_replaced_store_gets_the_journal_steps(
+async def test_a_journal_step_is_stored_only_under_its_lease(
     database, test_database, tenant, epoch, is_stored
 ):
-    entries = []
-
-    class Recording(SqlTurnStore):
-        async def append_step(self, turn_id, entry, lease):
-            entries.append(entry)
-            return await super().append_step(turn_id, entry, lease)
-
-    class Replacing(SqlUnitOfWork):
-        turns = tenant_store(Recording)
-
     channel = await rows.a_channel(test_database, tenant)
     conversation = await rows.a_conversation(test_database, tenant, channel)
     turn = await rows.a_turn(test_database, conversation)
     entry = JournalEntry(step=1, call=0, body=ModelResponseStep(text="Halo"))
     lease = Lease(conversation_id=conversation.id, worker=new_id(), epoch=epoch)
 
-    assert await Replacing(database, tenant).commit_step(turn, entry, lease) is is_stored
-    assert entries == [entry]
+    assert await SqlUnitOfWork(database, tenant).commit_step(turn, entry, lease) is is_stored
     assert await test_database.fetchval("SELECT EXISTS (TABLE turn_steps)") is is_stored
 
 

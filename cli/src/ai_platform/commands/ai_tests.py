@@ -9,10 +9,6 @@ from ai_platform.commands.jobs import KeyOption, UrlOption, with_client
 lazy from ai_platform.jobs.client import JobsClient
 
 
-def register(cli: typer.Typer) -> None:
-    cli.command("ai-tests")(compare)
-
-
 def compare(
     shop: Annotated[str, typer.Argument(help="Slug or id of the shop.")],
     model: Annotated[

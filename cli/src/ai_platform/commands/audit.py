@@ -14,10 +14,6 @@ lazy from ai_platform.targets import find_target
 CANNOT_RUN = 2
 
 
-def register(cli: typer.Typer) -> None:
-    cli.command("audit")(audit)
-
-
 def audit(
     tenant: Annotated[str | None, typer.Option(help="Audit only this tenant (slug or id).")] = None,
     as_json: JsonOption = False,

@@ -42,13 +42,6 @@ _STREAM = Path("-")
 _Load = Callable[["ArchiveReader"], Awaitable[str]]
 
 
-def register(cli: typer.Typer) -> None:
-    cli.command("backup")(backup)
-    cli.command("daily-backups")(daily_backups)
-    cli.command("restore")(restore)
-    cli.command("recovery-key")(recovery_key)
-
-
 def backup(
     out: Annotated[
         Path | None,

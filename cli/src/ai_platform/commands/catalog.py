@@ -40,8 +40,8 @@ lazy from shared.kernel.clock import utc_now
 lazy from shared.kernel.ids import TenantId
 lazy from shared.persistence.database import Database
 
-_catalog = typer.Typer(no_args_is_help=True, help="Import and export a shop's products.")
-_customers = typer.Typer(no_args_is_help=True, help="Import and export a shop's customers.")
+catalog_commands = typer.Typer(no_args_is_help=True, help="Import and export a shop's products.")
+customers_commands = typer.Typer(no_args_is_help=True, help="Import and export a shop's customers.")
 
 TenantOption = Annotated[
     str | None, typer.Option(help="Slug or id of the shop; optional if there is only one.")
@@ -89,13 +89,8 @@ AnswerOption = Annotated[
 ]
 
 
-def register(cli: typer.Typer) -> None:
-    cli.add_typer(_catalog, name="catalog")
-    cli.add_typer(_customers, name="customers")
-
-
-@_catalog.command("import")
-@_customers.command("import")
+@catalog_commands.command("import")
+@customers_commands.command("import")
 def import_file(
     file: FileArgument,
     tenant: TenantOption = None,
@@ -166,7 +161,7 @@ def _print_report(report: ImportReport, *, as_json: bool) -> None:
         print_report(report, new_console())
 
 
-@_catalog.command("undo")
+@catalog_commands.command("undo")
 def undo_import(
     tenant: TenantOption = None,
     data_dir: DataDirOption = None,
@@ -191,8 +186,8 @@ def undo_import(
         typer.echo(f"{subject}: {each.reason.replace('_', ' ')}")
 
 
-@_catalog.command("export")
-@_customers.command("export")
+@catalog_commands.command("export")
+@customers_commands.command("export")
 def export_file(
     file: Annotated[Path, typer.Argument(dir_okay=False, help="The output file, .csv or .xlsx.")],
     tenant: TenantOption = None,

@@ -17,10 +17,6 @@ lazy from ai_platform.terminal import new_console
 _DEFAULT_URL = "http://127.0.0.1:8000"
 
 
-def register(cli: typer.Typer) -> None:
-    cli.command("chat")(chat)
-
-
 def chat(
     url: Annotated[
         str | None, typer.Option(help="Server URL; by default the local server.")

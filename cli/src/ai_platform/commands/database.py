@@ -12,14 +12,10 @@ lazy from shared.persistence.migrate import migrate
 lazy from shared.persistence.provisioning import provision, role_url
 lazy from shared.persistence.roles import OWNER, RUNTIME
 
-_database = typer.Typer(no_args_is_help=True, help="Set up an external PostgreSQL server.")
+commands = typer.Typer(no_args_is_help=True, help="Set up an external PostgreSQL server.")
 
 
-def register(cli: typer.Typer) -> None:
-    cli.add_typer(_database, name="database")
-
-
-@_database.command("setup")
+@commands.command("setup")
 def setup(
     admin_url: Annotated[
         str,

@@ -24,7 +24,7 @@ lazy from shared.messaging.dead_letters import (
 )
 lazy from shared.messaging.dead_letters import redrive as redrive_letter
 
-_letters = typer.Typer(
+commands = typer.Typer(
     no_args_is_help=True, help=("Inspect and redrive failed queue tasks of all tenants.")
 )
 
@@ -35,11 +35,7 @@ KindOption = Annotated[str | None, typer.Option(help="Filter by task kind, e.g. 
 _MAX_LETTERS = 10_000
 
 
-def register(cli: typer.Typer) -> None:
-    cli.add_typer(_letters, name="dead-letters")
-
-
-@_letters.command("list")
+@commands.command("list")
 def list_letters(
     queue: QueueOption = None,
     kind: KindOption = None,
@@ -60,7 +56,7 @@ def list_letters(
         _print_table(found)
 
 
-@_letters.command("show")
+@commands.command("show")
 def show(
     letter: Annotated[UUID, typer.Argument(metavar="ID")],
     as_json: JsonOption = False,
@@ -81,7 +77,7 @@ def show(
         typer.echo(f"{name:12} {shown}")
 
 
-@_letters.command("redrive")
+@commands.command("redrive")
 def redrive(
     letters: Annotated[list[UUID] | None, typer.Argument(metavar="[ID]...")] = None,
     everything: Annotated[

@@ -13,21 +13,17 @@ lazy from ai_platform.embedded import credentials
 lazy from ai_platform.targets import base_url, data_dir_at, find_target
 lazy from ai_platform.terminal import new_console
 
-_demo = typer.Typer(no_args_is_help=True, help="Load, inspect and simulate the demo shops.")
+commands = typer.Typer(no_args_is_help=True, help="Load, inspect and simulate the demo shops.")
 
 
-def register(cli: typer.Typer) -> None:
-    cli.add_typer(_demo, name="demo")
-
-
-@_demo.command("load")
+@commands.command("load")
 def load(data_dir: DataDirOption = None) -> None:
     """Create the demo shops, or add their missing data. `up` does this automatically."""
     run(_load(data_dir))
     typer.echo("The demo shops are loaded; see: ai-platform demo info")
 
 
-@_demo.command("info")
+@commands.command("info")
 def info(
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON for programs.")] = False,
     data_dir: DataDirOption = None,
@@ -46,7 +42,7 @@ def info(
             typer.echo(f"{other['tenant_slug']}.{name:15} {value}")
 
 
-@_demo.command("simulate")
+@commands.command("simulate")
 def simulate(
     customers: Annotated[int, typer.Option(min=1, max=500, help="Number of customers.")] = 50,
     speed: Annotated[

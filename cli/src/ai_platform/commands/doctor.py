@@ -13,10 +13,6 @@ lazy from ai_platform.targets import data_dir_at
 lazy from ai_platform.terminal import new_console
 
 
-def register(cli: typer.Typer) -> None:
-    cli.command("doctor")(doctor)
-
-
 def doctor(
     host: Annotated[str, typer.Option(help="Address that `up` would listen on.")] = "127.0.0.1",
     port: Annotated[int, typer.Option(help="Port that `up` would listen on.")] = 8000,

@@ -9,10 +9,6 @@ lazy from ai_platform.backup.installation import open_source
 lazy from ai_platform.standby import replacement
 
 
-def register(cli: typer.Typer) -> None:
-    cli.command("go-live")(go_live)
-
-
 def go_live(data_dir: DataDirOption = None) -> None:
     """Make a replaced server or a rehearsal the live one. It may be running.
 

@@ -21,7 +21,9 @@ lazy from ai_platform.jobs.retries import retry_selection, selection_of
 lazy from ai_platform.targets import base_url, data_dir_at
 lazy from ai_platform.terminal import new_console
 
-_jobs = typer.Typer(no_args_is_help=True, help="Submit and manage LLM jobs through the REST API.")
+commands = typer.Typer(
+    no_args_is_help=True, help="Submit and manage LLM jobs through the REST API."
+)
 
 UrlOption = Annotated[
     str | None,
@@ -71,11 +73,7 @@ SinceOption = Annotated[
 UntilOption = Annotated[str | None, typer.Option(metavar="TIME", help="Jobs created before this.")]
 
 
-def register(cli: typer.Typer) -> None:
-    cli.add_typer(_jobs, name="jobs")
-
-
-@_jobs.command("submit")
+@commands.command("submit")
 def submit(
     prompt: Annotated[str, typer.Argument(help="The prompt; - reads standard input.")],
     config: ConfigOption = None,
@@ -162,7 +160,7 @@ def submit(
     with_client(work, url, key, data_dir)
 
 
-@_jobs.command("watch")
+@commands.command("watch")
 def watch(
     job: JobArgument,
     as_json: JsonOption = False,
@@ -179,7 +177,7 @@ def watch(
     with_client(work, url, key, data_dir)
 
 
-@_jobs.command("list")
+@commands.command("list")
 def list_jobs(
     status: Annotated[str | None, typer.Option(help="Filter by status.")] = None,
     limit: Annotated[int, typer.Option(min=1, max=10_000)] = 20,
@@ -203,7 +201,7 @@ def list_jobs(
     with_client(work, url, key, data_dir)
 
 
-@_jobs.command("cancel")
+@commands.command("cancel")
 def cancel(
     job: Annotated[str | None, typer.Argument(metavar="JOB", help="The job's id.")] = None,
     url: UrlOption = None,
@@ -225,7 +223,7 @@ def cancel(
     with_client(work, url, key, data_dir)
 
 
-@_jobs.command("retry")
+@commands.command("retry")
 def retry(
     job: Annotated[str | None, typer.Argument(metavar="JOB", help="The job's id.")] = None,
     watch: Annotated[
@@ -269,7 +267,7 @@ def retry(
     with_client(work, url, key, data_dir)
 
 
-@_jobs.command("results")
+@commands.command("results")
 def results(
     batch: BatchOption = None,
     since: SinceOption = None,
@@ -288,7 +286,7 @@ def results(
     with_client(work, url, key, data_dir)
 
 
-@_jobs.command("batch")
+@commands.command("batch")
 def batch(
     file: Annotated[
         Path,

@@ -21,14 +21,10 @@ lazy from shared.kernel.json_codec import encode_json
 TenantFilter = Annotated[str | None, typer.Option(help="Only keys of this tenant (slug or id).")]
 PlatformFilter = Annotated[bool, typer.Option("--platform", help="Only operators' keys.")]
 
-_keys = typer.Typer(no_args_is_help=True, help="Create, list and revoke API keys.")
+commands = typer.Typer(no_args_is_help=True, help="Create, list and revoke API keys.")
 
 
-def register(cli: typer.Typer) -> None:
-    cli.add_typer(_keys, name="keys")
-
-
-@_keys.command("create")
+@commands.command("create")
 def create(
     name: Annotated[str, typer.Option(help="What the key is for.")],
     tenant: Annotated[str | None, typer.Option(help="Slug or id of the key's tenant.")] = None,
@@ -50,7 +46,7 @@ def create(
     typer.echo(run(_create(tenant, name, scope or ["platform"], data_dir)))
 
 
-@_keys.command("list")
+@commands.command("list")
 def list_keys(
     tenant: TenantFilter = None,
     platform: PlatformFilter = False,
@@ -73,7 +69,7 @@ def list_keys(
         )
 
 
-@_keys.command("revoke")
+@commands.command("revoke")
 def revoke(
     key: Annotated[str, typer.Argument(help="The key's prefix or id, or the key itself.")],
     successor: Annotated[

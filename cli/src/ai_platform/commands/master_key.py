@@ -9,15 +9,11 @@ from ai_platform.errors import CommandFailed
 lazy from ai_platform.master_key import rewrap_keys, rotate_stored_key
 lazy from ai_platform.targets import find_target
 
-_master_key = typer.Typer(no_args_is_help=True, help="Rotate the master key.")
+commands = typer.Typer(no_args_is_help=True, help="Rotate the master key.")
 _TAKE_A_BACKUP = "\nEarlier backups still need the old key. Take a new backup now."
 
 
-def register(cli: typer.Typer) -> None:
-    cli.add_typer(_master_key, name="master-key")
-
-
-@_master_key.command("rotate")
+@commands.command("rotate")
 def rotate(data_dir: DataDirOption = None) -> None:
     """Encrypt every shop's key with a new master key, while the platform keeps running.
 

@@ -14,14 +14,10 @@ lazy from shared.config.settings import BucketSettings
 lazy from shared.media.bucket import MediaBucket
 lazy from shared.media.folder import MediaFolder
 
-_media = typer.Typer(no_args_is_help=True, help="Manage product images and chat attachments.")
+commands = typer.Typer(no_args_is_help=True, help="Manage product images and chat attachments.")
 
 
-def register(cli: typer.Typer) -> None:
-    cli.add_typer(_media, name="media")
-
-
-@_media.command("move")
+@commands.command("move")
 def move(data_dir: DataDirOption = None) -> None:
     """Move the files of MEDIA_DIR or the data directory into the bucket of MEDIA_S3_BUCKET.
 

@@ -11,10 +11,6 @@ lazy from ai_platform.targets import find_target
 lazy from shared.persistence import migrate as migrations
 
 
-def register(cli: typer.Typer) -> None:
-    cli.command("migrate")(migrate)
-
-
 def migrate(data_dir: DataDirOption = None) -> None:
     """Migrate the database (DATABASE_MIGRATION_URL, or a running `up`) to the newest schema."""
     target = find_target(data_dir)

@@ -22,14 +22,10 @@ lazy from shared.cache.port import Cache
 lazy from shared.config.settings import CacheSettings
 lazy from shared.messaging.status import QueueStatus, queue_status
 
-_queues = typer.Typer(no_args_is_help=True, help="Inspect queues and circuit breakers.")
+commands = typer.Typer(no_args_is_help=True, help="Inspect queues and circuit breakers.")
 
 
-def register(cli: typer.Typer) -> None:
-    cli.add_typer(_queues, name="queues")
-
-
-@_queues.command("status")
+@commands.command("status")
 def status(as_json: JsonOption = False, data_dir: DataDirOption = None) -> None:
     """Show queue depths by task kind, and circuit breaker states."""
     queues, workers = run(_status(data_dir))
@@ -39,7 +35,7 @@ def status(as_json: JsonOption = False, data_dir: DataDirOption = None) -> None:
         _print(queues, workers)
 
 
-@_queues.command("reset-breaker")
+@commands.command("reset-breaker")
 def reset_breaker(
     name: Annotated[
         str | None, typer.Argument(help="A name from `queues status`: provider:model:key.")

@@ -22,10 +22,6 @@ DaysOption = Annotated[
 ]
 
 
-def register(cli: typer.Typer) -> None:
-    cli.command("retention")(retention)
-
-
 def retention(days: DaysOption = None, data_dir: DataDirOption = None) -> None:
     """Show each retention period and what is older than it. Nothing is removed.
 

@@ -37,14 +37,10 @@ _MAX_AT_ONCE: Final = 8
 """The temporary server has connections for this many cases."""
 _HARMFUL_STATUS: Final = 3
 
-_scenarios = typer.Typer(no_args_is_help=True, help="Test a model with scripted conversations.")
+commands = typer.Typer(no_args_is_help=True, help="Test a model with scripted conversations.")
 
 
-def register(cli: typer.Typer) -> None:
-    cli.add_typer(_scenarios, name="scenarios")
-
-
-@_scenarios.command("run")
+@commands.command("run")
 def play(
     folder: Annotated[
         Path, typer.Argument(help="A folder of scenarios, or one file.")

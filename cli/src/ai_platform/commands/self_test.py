@@ -16,11 +16,6 @@ lazy from shared.config.settings import ObservabilitySettings
 lazy from shared.security.addresses import AddressRefused
 
 
-def register(cli: typer.Typer) -> None:
-    cli.command("self-test")(self_test)
-    cli.command("check-heartbeat")(check_heartbeat)
-
-
 def self_test(
     url: Annotated[
         str | None, typer.Option(help="The gateway's URL; by default the installation's.")

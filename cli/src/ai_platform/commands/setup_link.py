@@ -14,10 +14,6 @@ lazy from gateway.infrastructure.persistence.setup import SqlSetup
 lazy from shared.kernel.demo import DEMO_SLUGS
 
 
-def register(cli: typer.Typer) -> None:
-    cli.command("setup-link")(setup_link)
-
-
 def setup_link(
     data_dir: DataDirOption = None,
     qr: Annotated[bool, typer.Option("--qr", help="Also draw it as a QR code.")] = False,

@@ -32,16 +32,12 @@ lazy from shared.media.folder import ListedMediaStore
 ShopArgument = Annotated[str, typer.Argument(help="The shop's slug or id.")]
 _STDOUT = Path("-")
 
-_shops = typer.Typer(
+commands = typer.Typer(
     no_args_is_help=True, help="Create, list, cap, suspend, export and delete shops."
 )
 
 
-def register(cli: typer.Typer) -> None:
-    cli.add_typer(_shops, name="shops")
-
-
-@_shops.command("create")
+@commands.command("create")
 def create(
     slug: Annotated[str, typer.Argument(help="The shop's name in URLs, such as kopi-senja.")],
     name: Annotated[str, typer.Option(help="The name that customers see.")],
@@ -95,7 +91,7 @@ def create(
     typer.echo(f"Next: ai-platform catalog import FILE --tenant {slug}")
 
 
-@_shops.command("list")
+@commands.command("list")
 def show(
     data_dir: DataDirOption = None,
     month: Annotated[
@@ -128,7 +124,7 @@ def show(
 
 
 # a negative amount is then refused as an amount, not as an unknown option
-@_shops.command("cap", context_settings={"ignore_unknown_options": True})
+@commands.command("cap", context_settings={"ignore_unknown_options": True})
 def cap(
     amount: Annotated[
         str, typer.Argument(help="US dollars a month; none; or default, for one shop.")
@@ -142,20 +138,20 @@ def cap(
     typer.echo(run(set_cap(find_target(data_dir), amount, shop)))
 
 
-@_shops.command("suspend")
+@commands.command("suspend")
 def suspend(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
     """Stop a shop's sign-ins, API keys, messages and WAHA sessions. Nothing is deleted."""
     slug = run(set_suspended(find_target(data_dir), shop, suspended=True))
     typer.echo(f"{slug} is suspended. Undo it with: ai-platform shops resume {slug}")
 
 
-@_shops.command("resume")
+@commands.command("resume")
 def resume(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
     """Resume a suspended shop. Its numbers reconnect, and fetch the messages that they missed."""
     typer.echo(f"{run(set_suspended(find_target(data_dir), shop, suspended=False))} is active.")
 
 
-@_shops.command("end-review")
+@commands.command("end-review")
 def end_review(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
     """End the review of a restored shop, once its open orders, members and keys are checked.
 
@@ -164,7 +160,7 @@ def end_review(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
     typer.echo(f"The review of {run(end_restore_review(find_target(data_dir), shop))} has ended.")
 
 
-@_shops.command("export")
+@commands.command("export")
 def export(
     shop: ShopArgument,
     out: Annotated[
@@ -182,7 +178,7 @@ def export(
     typer.echo(run(_export(shop, out, data_dir)), err=out == _STDOUT)
 
 
-@_shops.command("delete")
+@commands.command("delete")
 def delete(
     shop: ShopArgument,
     confirm: Annotated[

@@ -19,10 +19,6 @@ lazy from ai_platform.targets import data_dir_at
 lazy from shared.observability.process import tune_garbage_collector
 
 
-def register(cli: typer.Typer) -> None:
-    cli.command("up")(up)
-
-
 def up(
     host: Annotated[str, typer.Option(help="Address to listen on.")] = "127.0.0.1",
     port: Annotated[

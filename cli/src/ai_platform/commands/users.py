@@ -21,7 +21,7 @@ lazy from gateway.infrastructure.persistence.staff import SqlAccounts
 lazy from shared.kernel.ids import TenantId
 lazy from shared.persistence.database import Database
 
-_users = typer.Typer(no_args_is_help=True, help="Manage a shop's staff and their console logins.")
+commands = typer.Typer(no_args_is_help=True, help="Manage a shop's staff and their console logins.")
 
 TenantOption = Annotated[str, typer.Option(help="Slug or id of the shop.")]
 OneTenantOption = Annotated[
@@ -30,11 +30,7 @@ OneTenantOption = Annotated[
 EmailArgument = Annotated[str, typer.Argument(help="The staff member's e-mail address.")]
 
 
-def register(cli: typer.Typer) -> None:
-    cli.add_typer(_users, name="users")
-
-
-@_users.command("add")
+@commands.command("add")
 def add(
     email: Annotated[str, typer.Argument(help="The e-mail address to sign in with.")],
     tenant: TenantOption,
@@ -48,14 +44,14 @@ def add(
     typer.echo(f"{email} can sign in")
 
 
-@_users.command("list")
+@commands.command("list")
 def show(tenant: TenantOption, data_dir: DataDirOption = None) -> None:
     """List a shop's staff."""
     for line in run(_list(tenant, data_dir)):
         typer.echo(line)
 
 
-@_users.command("set-password")
+@commands.command("set-password")
 def set_password(
     email: EmailArgument, data_dir: DataDirOption = None, tenant: OneTenantOption = None
 ) -> None:
@@ -65,7 +61,7 @@ def set_password(
     typer.echo(f"{email} has a new password" + (f" in {shops} shops" if shops > 1 else ""))
 
 
-@_users.command("reset-two-factor")
+@commands.command("reset-two-factor")
 def reset_two_factor(
     email: EmailArgument, data_dir: DataDirOption = None, tenant: OneTenantOption = None
 ) -> None:

@@ -1,6 +1,5 @@
 """Ids, money, errors and events: the words everything else is written in."""
 
-from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import ClassVar
 from uuid import UUID
@@ -56,7 +55,6 @@ class CupFilled(DomainEvent):
     at: datetime
 
 
-@dataclass(eq=False, kw_only=True)
 class Cup(Aggregate):
     tenant_id: TenantId
 

@@ -1,6 +1,6 @@
 """Mapping rows to dataclasses and back by field name."""
 
-from dataclasses import dataclass, make_dataclass
+from dataclasses import make_dataclass
 from enum import StrEnum
 
 import pytest
@@ -17,7 +17,6 @@ class Size(StrEnum):
     SMALL = "small"
 
 
-@dataclass(kw_only=True)
 class Cup(Aggregate):
     tenant_id: TenantId
     name: str

@@ -178,7 +178,11 @@ class UnitOfWork(Protocol):
         ...
 
     async def commit_step(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
-        """Commit `TurnStore.append_step` by itself. Call it without entering the unit of work."""
+        """Lock the conversation, append a step and commit. Return false if the lease is lost.
+
+        Call it without entering the unit of work. A model response also adds its model and tokens
+        to the turn, and a tool result sets the conversation's state and stores its handles.
+        """
         ...
 
 

@@ -108,7 +108,6 @@ class LineReport:
 _REPORTED: Final = tuple(each.name for each in fields(LineReport) if each.name != "import_id")
 
 
-@dataclass(eq=False, kw_only=True)
 class BankLine(Aggregate):
     """A line of an account's statement, stored once however many sources report it."""
 

@@ -126,7 +126,6 @@ class BroadcastDraft:
         return replace(self, name=name, text=text, template_values=values)
 
 
-@dataclass(eq=False, kw_only=True)
 class Broadcast(Aggregate):
     """A broadcast. Its recipients are fixed when it starts, and released a few at a time.
 

@@ -1,7 +1,6 @@
 """The conversation entity. Each of its concerns is a class in `conversations`."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
@@ -27,7 +26,6 @@ class ConversationNotFound(NotFound):
     message = "There is no such conversation."
 
 
-@dataclass(eq=False, kw_only=True)
 class Conversation(Ownership, ReadingState, EarlierMessages, Agreement):
     """A chat with one customer on one channel. Call its methods only under the row lock.
 

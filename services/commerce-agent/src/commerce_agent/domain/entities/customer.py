@@ -1,7 +1,6 @@
 """Customer entity: profile, WhatsApp addresses and messaging preferences."""
 
 from collections.abc import Collection
-from dataclasses import dataclass
 from datetime import datetime
 from typing import Final, TypedDict
 
@@ -113,7 +112,6 @@ def require_real_customer(*customer_ids: CustomerId) -> None:
         raise WalkInCustomer
 
 
-@dataclass(eq=False, kw_only=True)
 class Customer(Aggregate):
     """A person who writes to the shop, from one or more WhatsApp addresses."""
 

@@ -1,6 +1,5 @@
 """Follow-up entity: one message that the shop sends later, unless something prevents it."""
 
-from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Final
@@ -67,7 +66,6 @@ class SkipReason(StrEnum):
     ERROR = "error"
 
 
-@dataclass(eq=False, kw_only=True)
 class FollowUp(Aggregate):
     """A message planned for one conversation. Change it only under the conversation's lock.
 

@@ -91,7 +91,6 @@ class EntryStatus(StrEnum):
     FAILED = "failed"
 
 
-@dataclass(eq=False, kw_only=True)
 class KnowledgeEntry(Aggregate):
     """A text that the agent may answer from. It is searched whenever it has text."""
 

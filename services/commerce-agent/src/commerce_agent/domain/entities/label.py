@@ -42,7 +42,6 @@ class BadConfidence(Invalid):
     )
 
 
-@dataclass(eq=False, kw_only=True)
 class Label(Aggregate):
     """A shop-defined tag for conversations."""
 

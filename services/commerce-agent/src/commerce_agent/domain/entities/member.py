@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Collection
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import datetime, timedelta
 from typing import Final
 
@@ -61,7 +61,6 @@ class BadEmail(Invalid):
     message = "Invalid e-mail address."
 
 
-@dataclass(eq=False, kw_only=True)
 class Member(Aggregate):
     """A user's membership in one shop. A user may be a member of several shops."""
 

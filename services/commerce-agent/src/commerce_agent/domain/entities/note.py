@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass
 from datetime import datetime
 
 from commerce_agent.domain.entities.member import Member
@@ -19,7 +18,6 @@ class NoteNotFound(NotFound):
     message = "There is no such note."
 
 
-@dataclass(eq=False, kw_only=True)
 class Note(Aggregate):
     """An internal note, never shown to the customer."""
 

@@ -1,7 +1,7 @@
 """The order entity. Its basket, deal, settlement and fulfilment are in `orders`."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -50,7 +50,6 @@ _MAX_EARLIER_TOTALS = 5
 """Each one multiplies the sums that the search for a transfer's orders tries."""
 
 
-@dataclass(eq=False, kw_only=True)
 class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBook, Undo):
     """One customer's purchase, in one currency.
 

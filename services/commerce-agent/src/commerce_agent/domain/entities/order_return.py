@@ -167,7 +167,6 @@ class ExchangeTerms:
     """The customer's prices on that day. Release 0.4.0 and earlier did not store them."""
 
 
-@dataclass(eq=False, kw_only=True)
 class Return(Aggregate):
     """A request to send units back, and what became of it. Its order's lock guards it.
 

@@ -1,7 +1,7 @@
 """Payment entity: the money that an attempt brought, the orders that it pays, and its refunds."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from datetime import datetime, timedelta
 from typing import Final
 
@@ -51,7 +51,6 @@ class RefundInProgress(Conflict):
     message = "An earlier refund of this payment is still in progress."
 
 
-@dataclass(eq=False, kw_only=True)
 class Payment(PaymentAttempt):
     """An attempt to pay for an order, and the money that it brought.
 

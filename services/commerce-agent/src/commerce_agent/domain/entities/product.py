@@ -79,7 +79,6 @@ class ProductDraft:
     min_quantity: int = 1
 
 
-@dataclass(eq=False, kw_only=True)
 class Product(Aggregate):
     """A catalogue item with at least one variant, each with a unique SKU."""
 

@@ -77,7 +77,6 @@ class ReplyDraft:
             object.__setattr__(self, name, value)
 
 
-@dataclass(eq=False, kw_only=True)
 class QuickReply(Aggregate):
     id: QuickReplyId
     tenant_id: TenantId

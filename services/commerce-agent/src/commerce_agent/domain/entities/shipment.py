@@ -1,6 +1,5 @@
 """Shipment entity: one booking of a courier for an order, from the request to the delivery."""
 
-from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 from math import ceil
@@ -126,7 +125,6 @@ def units_to_send(order: Order) -> int:
     return sum(ceil(each.quantity) for each in order.refunds.remaining(order.lines))
 
 
-@dataclass(eq=False, kw_only=True)
 class Shipment(Aggregate):
     """A courier booking. Its id is its reference at the provider, which books each only once.
 

@@ -168,7 +168,6 @@ class ShopProfile:
             object.__setattr__(self, name, value)
 
 
-@dataclass(eq=False, kw_only=True)
 class Tenant(Aggregate):
     """A shop. All other data belongs to exactly one tenant."""
 

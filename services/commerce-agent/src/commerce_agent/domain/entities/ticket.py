@@ -131,7 +131,6 @@ class Comment:
     created_at: datetime
 
 
-@dataclass(eq=False, kw_only=True)
 class Ticket(Aggregate):
     """A support ticket. It follows the `TicketStatus` transitions, and closed is final.
 

@@ -61,7 +61,6 @@ DEFAULT_COLUMNS = (
 )
 
 
-@dataclass(eq=False, kw_only=True)
 class TicketBoard(Aggregate):
     """A ticket board. A ticket's column is derived from its status, so they always agree."""
 

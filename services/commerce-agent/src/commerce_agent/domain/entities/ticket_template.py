@@ -55,7 +55,6 @@ class TemplateDraft:
             object.__setattr__(self, field, value)
 
 
-@dataclass(eq=False, kw_only=True)
 class TicketTemplate(Aggregate):
     id: TicketTemplateId
     tenant_id: TenantId

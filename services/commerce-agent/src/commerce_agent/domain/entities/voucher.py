@@ -133,7 +133,6 @@ class VoucherTerms:
         return None
 
 
-@dataclass(eq=False, kw_only=True)
 class Voucher(Aggregate):
     """A shop's voucher. Its code never changes, because orders and reports name it."""
 

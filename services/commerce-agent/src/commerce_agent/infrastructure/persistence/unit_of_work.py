@@ -273,12 +273,7 @@ class SqlUnitOfWork(UnitOfWork):
         await self.tx.commit()
 
     async def commit_step(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
-        if type(self) is SqlUnitOfWork:  # a subclass may have its own store or commit
-            return await commit_step(self.tx.database, self.tx.tenant_id, turn_id, entry, lease)
-        async with self:
-            if is_stored := await self.turns.append_step(turn_id, entry, lease):
-                await self.commit()
-        return is_stored
+        return await commit_step(self.tx.database, self.tx.tenant_id, turn_id, entry, lease)
 
     async def _journal(self, effect: EffectKey, done: ToolResultStep) -> None:
         entry = JournalEntry(step=effect.step, call=effect.call, body=done)

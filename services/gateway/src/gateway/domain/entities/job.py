@@ -1,7 +1,7 @@
 """The job aggregate: one LLM request and its life cycle."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, fields
+from dataclasses import field, fields
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Any, Literal, TypeAlias
@@ -74,7 +74,6 @@ _MAX_VARIABLES_SIZE = 100_000
 _MAX_METADATA_SIZE = 10_000
 
 
-@dataclass(eq=False, kw_only=True)
 class Job(Aggregate):
     """One prompt, its status and its result. The methods define the job life cycle.
 

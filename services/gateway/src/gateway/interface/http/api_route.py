@@ -7,7 +7,7 @@ from functools import partial
 from typing import Annotated, Any, Final, TypeAlias
 
 import structlog
-from fastapi import Depends, Request
+from fastapi import APIRouter, Depends, Request
 from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 from starlette.responses import Response
@@ -129,6 +129,11 @@ class ApiRoute(PrefilteredRoute):
             return response
 
         return enter
+
+
+def tenant_router(path: str, *, tag: str) -> APIRouter:
+    """Create the router of a shop's REST routes below ``path``."""
+    return APIRouter(prefix="/v1/crm/tenants/{tenant_id}" + path, tags=[tag], route_class=ApiRoute)
 
 
 async def authenticate(request: Request) -> Caller:

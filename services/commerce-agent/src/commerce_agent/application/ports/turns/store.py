@@ -25,7 +25,6 @@ from commerce_agent.application.ports.turns.small_catalogue import ListedVariant
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.conversations.ownership import HandOver
 from commerce_agent.domain.entities.tenant import Tenant
-from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from shared.kernel.ids import ConversationId, TenantId
 
@@ -79,14 +78,6 @@ class TurnStore(Protocol):
     async def append(
         self, turn_id: TurnId, entries: Sequence[JournalEntry], *, lease_epoch: int
     ) -> None: ...
-
-    async def append_step(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
-        """Lock the conversation and append a step. Returns ``False`` if the lease is lost.
-
-        The step also updates the turn: a model response adds its model and tokens, and a tool
-        result sets the conversation's state and stores its handles.
-        """
-        ...
 
     async def find_result(self, turn_id: TurnId, *, step: int, call: int) -> ToolResultStep | None:
         """Find the result of an effect that was already committed at this position."""

@@ -46,7 +46,6 @@ class QuestionService:
         conversation_id: ConversationId,
         question: str,
         *,
-        with_note: bool = True,
         effect: Effect[None] | None = None,
     ) -> None:
         """List a question as unanswered, and mention staff in a note. The AI keeps the chat.
@@ -61,7 +60,7 @@ class QuestionService:
             conversation = await uow.conversations.get(conversation_id)
             begins_wait = conversation.start_reply_target(at=await uow.now())
             is_new = await uow.questions.add(conversation.id, question, topic=topic_of(question))
-            if (is_new or begins_wait) and with_note:
+            if is_new or begins_wait:
                 await _mention_staff(uow, conversation, question)
             await uow.commit(journal_step_for(effect, None))
         await self.announcements.conversation_changed(tenant_id, conversation_id)

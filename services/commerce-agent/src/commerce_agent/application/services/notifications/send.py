@@ -72,30 +72,24 @@ async def notify(
     text: str,
     *,
     author: str | None,
-    reply_id: ReplyId | None = None,
     choices: Choices | None = None,
-    fallback: MessagePart | None = None,
     image: str | None = None,
 ) -> tuple[SendId, ...]:
     """Queue a notification in the conversation. The caller commits.
 
-    Pass a deterministic ``reply_id`` to recognise the notification later. ``fallback`` is the
-    template to send instead if the 24-hour window is closed. ``image`` is the media store path of
-    a picture that goes with the text.
+    ``image`` is the media store path of a picture that goes with the text.
 
     Raises:
         RecipientOptedOut: the customer has opted out of notifications.
         NothingToSend: the text is empty.
     """
-    parts = await notification_parts(
-        uow, conversation, text, choices=choices, fallback=fallback, image=image
-    )
+    parts = await notification_parts(uow, conversation, text, choices=choices, image=image)
     respect_opt_out(await uow.customers.get(conversation.customer_id))
     sent = await uow.sends.add(
         conversation,
         parts,
         kind=SendKind.NOTICE,
-        reply_id=reply_id or ReplyId(new_id()),
+        reply_id=ReplyId(new_id()),
         author=author,
     )
     return tuple(sent)
@@ -110,7 +104,10 @@ async def notification_parts(
     fallback: MessagePart | None = None,
     image: str | None = None,
 ) -> list[MessagePart]:
-    """Return the messages that `notify` would queue. Raises `NothingToSend`."""
+    """Return the messages that `notify` would queue. Raises `NothingToSend`.
+
+    ``fallback`` is the template to send instead if the 24-hour window is closed.
+    """
     parts = split_into_parts(text)
     parts[-1] = replace(parts[-1], choices=choices)
     if image and (await service_window(uow, conversation)).is_open:

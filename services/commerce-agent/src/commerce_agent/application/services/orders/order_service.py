@@ -120,17 +120,15 @@ class OrderService:
         async with self.uow(tenant_id) as uow:
             return await uow.orders.get(order_id)
 
-    async def open_draft(
-        self, tenant_id: TenantId, customer_id: CustomerId, *, effect: Effect[Order] | None = None
-    ) -> Order:
+    async def open_draft(self, tenant_id: TenantId, customer_id: CustomerId) -> Order:
         """Return the customer's open basket, creating one if needed.
 
         Raises:
             CustomerNotFound: there is no such customer.
         """
-        async with self.uow(tenant_id, effect) as uow:
+        async with self.uow(tenant_id) as uow:
             order = await self._get_or_create_draft(uow, tenant_id, customer_id)
-            await uow.commit(journal_step_for(effect, order))
+            await uow.commit()
         return order
 
     async def fill_basket(
@@ -139,7 +137,6 @@ class OrderService:
         customer_id: CustomerId,
         source: Cart | Order,
         *,
-        effect: Effect[items.FilledBasket] | None = None,
         fence: EffectKey | None = None,
         changes: Sequence[ItemChange] = (),
     ) -> items.FilledBasket:
@@ -147,14 +144,14 @@ class OrderService:
 
         ``changes`` apply to the earlier order's lines.
         """
-        async with self.uow(tenant_id, effect or fence) as uow:
+        async with self.uow(tenant_id, fence) as uow:
             order = await self._get_or_create_draft(uow, tenant_id, customer_id)
             if isinstance(source, Cart):
                 filled = await items.fill_from_cart(uow, order, source)
             else:
                 lines = await items.changed_for_repeat(uow, order, source, changes)
                 filled = await items.fill_from_order(uow, order, lines)
-            await uow.commit(journal_step_for(effect, filled))
+            await uow.commit()
         return filled
 
     async def add_item(
@@ -201,7 +198,6 @@ class OrderService:
         product_id: ProductId | None = None,
         by: VariantId | None = None,
         quantity: Exact,
-        effect: Effect[Order] | None = None,
         options: Sequence[OptionRequest] | None = None,
         note: str | None = None,
         name: str | None = None,
@@ -212,7 +208,7 @@ class OrderService:
         ``None`` keeps what the line has, but options and note do not pass to another product.
         Raises as `set_quantity` and `add_item` do.
         """
-        async with self.uow(tenant_id, effect) as uow:
+        async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
             line = order.line(variant_id)
             order.remove(line.id, at=await uow.now())
@@ -226,7 +222,7 @@ class OrderService:
                 unit_price=unit_price,
             )
             await items.add_to(uow, order, items.OrderItem.of(line).changed(change))
-            await uow.commit(journal_step_for(effect, order))
+            await uow.commit()
         return order
 
     async def set_quantity(
@@ -235,8 +231,6 @@ class OrderService:
         order_id: OrderId,
         variant_id: VariantId | LineId,
         quantity: Exact,
-        *,
-        effect: Effect[Order] | None = None,
     ) -> Order:
         """Set a line's quantity. Zero removes the line.
 
@@ -244,7 +238,7 @@ class OrderService:
             OrderNotFound, LineNotFound: it does not exist.
             OrderNotOpen, BadQuantity: as `Order.set_quantity`.
         """
-        async with self.uow(tenant_id, effect) as uow:
+        async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
             if quantity == 0:
                 order.remove(variant_id, at=await uow.now())
@@ -252,7 +246,7 @@ class OrderService:
                 limit = await items.max_units(uow, order, order.line(variant_id).product_id)
                 order.set_quantity(variant_id, quantity, max_quantity=limit, at=await uow.now())
             await items.price_basket(uow, order)
-            await uow.commit(journal_step_for(effect, order))
+            await uow.commit()
         return order
 
     async def change_basket(

@@ -32,7 +32,6 @@ class BadPriceList(Invalid):
     message = "The price list is not valid."
 
 
-@dataclass(eq=False, kw_only=True)
 class PriceList(Aggregate):
     """A named percentage off. Its single prices and its customers are stored beside it."""
 

@@ -1,7 +1,7 @@
 """Channel entity: a shop's WhatsApp number, real or simulated, and whether it works."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import datetime, timedelta
 from enum import StrEnum
 
@@ -57,7 +57,6 @@ class ChannelState(StrEnum):
 _BROKEN_STATES = (ChannelState.STARTING, ChannelState.FAILED, ChannelState.STOPPED)
 
 
-@dataclass(eq=False, kw_only=True)
 class Channel(ChannelSettings):
     """A WhatsApp number that customers write to, with the state that its provider reports."""
 

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import datetime
 
 from commerce_agent.domain.entities.channels.errors import (
@@ -31,7 +31,6 @@ _ADDRESS_FIELDS = frozenset({"session", "base_url"})
 _META_ID = re.compile(r"[0-9]{1,32}")
 
 
-@dataclass(eq=False, kw_only=True)
 class ChannelSettings(Aggregate):
     """The part of `Channel` that the shop changes. Secrets are held only in encrypted form."""
 

@@ -113,7 +113,6 @@ class FilledTemplate:
     """The ``media`` of the send."""
 
 
-@dataclass(eq=False, kw_only=True)
 class WhatsAppTemplate(Aggregate):
     """One language of a template of one number. Meta owns its text, category and status."""
 

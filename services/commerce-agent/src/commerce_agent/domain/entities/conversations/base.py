@@ -1,6 +1,5 @@
 """What every part of a `Conversation` shares."""
 
-from dataclasses import dataclass
 from datetime import datetime
 from typing import TypedDict
 
@@ -9,7 +8,6 @@ from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 
 
-@dataclass(eq=False, kw_only=True)
 class ChatBase(Aggregate):
     """The identity of a chat, and the time of its last message."""
 

@@ -1,6 +1,5 @@
 """A chat as staff see it in the inbox: its status, its assignee, and what it waits for."""
 
-from dataclasses import dataclass
 from datetime import datetime
 from typing import Final
 
@@ -22,7 +21,6 @@ CUSTOMER: Final = "customer"
 """The actor recorded for changes caused by a customer's message."""
 
 
-@dataclass(eq=False, kw_only=True)
 class InboxEntry(ChatBase):
     """The part of `Conversation` that organises the work of staff."""
 

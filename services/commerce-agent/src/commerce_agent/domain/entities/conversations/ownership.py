@@ -47,7 +47,6 @@ class HandOver:
     team: str | None = None
 
 
-@dataclass(eq=False, kw_only=True)
 class Ownership(InboxEntry, TurnState):
     """The part of `Conversation` that passes it between the AI and staff."""
 

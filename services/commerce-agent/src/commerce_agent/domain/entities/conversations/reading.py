@@ -1,12 +1,10 @@
 """When a model reads a chat for proposals, for how it ended, or for a lost sale."""
 
-from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from commerce_agent.domain.entities.conversations.base import ChatBase, earliest
 
 
-@dataclass(eq=False, kw_only=True)
 class ReadingState(ChatBase):
     """The part of `Conversation` that says what is still to be read."""
 

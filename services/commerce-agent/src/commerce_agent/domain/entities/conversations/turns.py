@@ -1,6 +1,5 @@
 """What the AI's turns keep in a chat: counters, the stage of the sale, and failures."""
 
-from dataclasses import dataclass
 from datetime import datetime
 
 from commerce_agent.domain.entities.conversations.base import ChatBase, earliest
@@ -8,7 +7,6 @@ from commerce_agent.domain.events.conversation_events import AnswerDelayed
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 
 
-@dataclass(eq=False, kw_only=True)
 class TurnState(ChatBase):
     """The part of `Conversation` that orders the AI's turns and counts their failures."""
 

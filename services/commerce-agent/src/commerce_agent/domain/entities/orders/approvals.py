@@ -1,6 +1,6 @@
 """The wait of a basket for the approval of staff, after its customer's yes."""
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.domain.entities.orders.basket import Basket
@@ -9,7 +9,6 @@ from commerce_agent.domain.events.order_events import OrderApprovalDecided, Orde
 from commerce_agent.domain.value_objects.orders.selling import Recap
 
 
-@dataclass(eq=False, kw_only=True)
 class Approval(Basket):
     """The part of `Order` that keeps a yes until staff decide. It reserves no stock."""
 

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from commerce_agent.domain.entities.orders.decisions import BlockableStep
@@ -62,7 +62,6 @@ RECAP_TTL = timedelta(minutes=30)
 """Time during which a recap can be confirmed without being priced again."""
 
 
-@dataclass(eq=False, kw_only=True)
 class Basket(OrderState):
     """The part of `Order` that fills, prices and confirms a draft."""
 

@@ -1,6 +1,6 @@
 """The money of an order: what is due, and how it is paid, given up or taken back."""
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from commerce_agent.domain.entities.orders.errors import (
@@ -44,7 +44,6 @@ REST_TERM = timedelta(days=DEFAULT_DUE_DAYS)
 """Time to pay the rest of an order that has no due date and no agreed time."""
 
 
-@dataclass(eq=False, kw_only=True)
 class Settlement(OrderState):
     """The part of `Order` that waits for payment and counts it."""
 

@@ -1,7 +1,7 @@
 """The fields and rules of an order that its basket, settlement and fulfilment share."""
 
 from copy import copy
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import datetime
 from typing import Self, TypedDict
 
@@ -37,7 +37,6 @@ from shared.kernel.money import Money
 _BASKET_EVENTS = (OrderLineSet, OrderCancelled)
 
 
-@dataclass(eq=False, kw_only=True)
 class OrderState(Aggregate):
     """The base of every part of `Order`. A field that one part owns is declared in that part."""
 

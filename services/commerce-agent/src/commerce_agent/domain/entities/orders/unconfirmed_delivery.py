@@ -1,6 +1,6 @@
 """A recorded sale whose goods leave without packing, so that staff say so afterwards."""
 
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import date, datetime, timedelta, tzinfo
 from uuid import UUID
 
@@ -9,7 +9,6 @@ from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSE
 from commerce_agent.domain.value_objects.orders.sale_kind import SaleKind
 
 
-@dataclass(eq=False, kw_only=True)
 class UnconfirmedDelivery(Fulfilment):
     """The part of `Order` that holds what is known of a delivery before staff confirm it."""
 

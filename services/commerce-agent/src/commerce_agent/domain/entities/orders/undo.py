@@ -1,6 +1,6 @@
 """The ways in which an undo takes an order back. They are outside the `OrderStatus` transitions."""
 
-from dataclasses import dataclass, fields, replace
+from dataclasses import fields, replace
 from datetime import datetime, timedelta
 from typing import Final, Self
 
@@ -17,7 +17,6 @@ from shared.kernel.money import Price
 _COPIED: Final = tuple(field.name for field in fields(Standing) if field.name != "has_tracking")
 
 
-@dataclass(eq=False, kw_only=True)
 class Undo(Settlement):
     """The part of `Order` that goes back. The caller lets the stock follow.
 

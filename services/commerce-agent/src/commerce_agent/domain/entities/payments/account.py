@@ -1,6 +1,6 @@
 """Payment account entity: a shop's credentials at a payment provider."""
 
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import datetime
 
 from commerce_agent.domain.events.payment_events import PaymentAccountAdded, PaymentAccountUpdated
@@ -39,7 +39,6 @@ class BadPaymentAccount(Invalid):
     message = "The payment account settings are not valid."
 
 
-@dataclass(eq=False, kw_only=True)
 class PaymentAccount(Aggregate):
     """An account at a payment provider. Secrets are held only in encrypted form.
 

@@ -48,7 +48,6 @@ class ReportedSettlement:
     at: datetime
 
 
-@dataclass(eq=False, kw_only=True)
 class PaymentAttempt(Aggregate):
     """A checkout page or code at a provider, permanently bound to one account and environment.
 

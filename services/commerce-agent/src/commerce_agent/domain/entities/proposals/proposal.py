@@ -1,6 +1,6 @@
 """Proposal entity: something that the agent has read in a chat, for staff to accept."""
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Any, Final, Self, TypeAlias
@@ -98,7 +98,6 @@ class ProposalStatus(StrEnum):
     """A later reading of the chat replaced or dropped it."""
 
 
-@dataclass(eq=False, kw_only=True)
 class Proposal(Aggregate):
     """Something to record or to send. Change it only under its conversation's lock.
 

@@ -57,12 +57,14 @@ _NAME = re.compile(r"(?<=[\w,] )(?!I\b)[A-Z][a-z]*\b")
 """A capitalised word inside a sentence: part of a product's name or an address."""
 
 
+_SPOKEN = ("id", "en")
+
+
 def choose_language(
     customer: str | None,
     recent: Iterable[str],
     shop: str,
     *,
-    spoken: tuple[str, ...] = ("id", "en"),
     default: str | None = None,
 ) -> str:
     """Choose the customer's stored language, else that of their messages, else the shop's.
@@ -70,13 +72,13 @@ def choose_language(
     ``recent`` holds their messages, newest first; the first with clear evidence decides. Without
     any, ``default`` decides, or else a few English words such as "hi", or else the shop.
     """
-    if customer in spoken:
+    if customer in _SPOKEN:
         return customer
-    own = shop if shop in spoken else spoken[0]
+    own = shop if shop in _SPOKEN else _SPOKEN[0]
     texts = list(recent)
     if language := next(filter(None, (_clear_language(text, own) for text in texts)), default):
         return language
-    return "en" if "en" in spoken and any(map(_is_short_english, texts)) else own
+    return "en" if any(map(_is_short_english, texts)) else own
 
 
 def _is_short_english(text: str) -> bool:

@@ -80,13 +80,16 @@ class OneRowRepository[A: Versioned](TenantStore):
 
     async def flush(self) -> list[DomainEvent]:
         with self._map_constraint_errors():
-            for new in self._identity_map.new():
-                row = self._mapping.to_row(new)
-                values = {"tenant_id": self._tenant_id, "id": new.id, "version": new.version}
-                await self._connection.execute(insert(self._mapping.table).values(values | row))
+            await self._insert_new()
             for changed, changes, _ in self._identity_map.changed():
                 await self._write_changes(self._mapping.table, changed, changes)
         return self._identity_map.settle()
+
+    async def _insert_new(self) -> None:
+        for new in self._identity_map.new():
+            row = self._mapping.to_row(new)
+            values = {"tenant_id": self._tenant_id, "id": new.id, "version": new.version}
+            await self._connection.execute(insert(self._mapping.table).values(values | row))
 
     async def _first(self, *where: Any) -> A | None:
         found = await self._all(*where)

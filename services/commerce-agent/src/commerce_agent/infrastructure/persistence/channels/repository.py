@@ -3,8 +3,6 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import insert, select
-from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.channels.catch_up import CatchUp
@@ -13,72 +11,34 @@ from commerce_agent.domain.entities.channels.errors import ChannelNameTaken, Cha
 from commerce_agent.domain.entities.channels.session_upkeep import Presence, Restarts, Shutdown
 from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.infrastructure.persistence.base.identity_map import (
-    IdentityMap,
     Row,
-    violated_constraint,
 )
-from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
 from shared.channels.capabilities import ChannelKind
 from shared.channels.lockouts import Lockout
-from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import channels
 
 
-class SqlChannelRepository(TenantStore):
+class SqlChannelRepository(OneRowRepository[Channel]):
     """SQL repository for one tenant's channels, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id)
-        self._identity_map: IdentityMap[Channel] = IdentityMap(_to_row)
-
-    async def get(self, channel_id: ChannelId) -> Channel:
-        channel = await self.find(channel_id)
-        if channel is None:
-            raise ChannelNotFound
-        return channel
+        super().__init__(connection, tenant_id, _MAPPING)
 
     async def find(self, channel_id: ChannelId) -> Channel | None:
-        known = self._identity_map.find(channel_id)
-        if known is not None:
-            return known
-        query = select(channels).filter_by(tenant_id=self._tenant_id, id=channel_id)
-        row = (await self._connection.execute(query)).mappings().one_or_none()
-        return None if row is None else self.track(row)
+        return self._identity_map.find(channel_id) or await self._first(channels.c.id == channel_id)
 
     def track(self, row: Mapping[Any, Any]) -> Channel:
         """Return the channel of a loaded row. Its changes are saved by `flush`."""
         return self._identity_map.load(_to_channel(row))
 
     async def all(self) -> Sequence[Channel]:
-        query = (
-            select(channels).where(channels.c.tenant_id == self._tenant_id).order_by(channels.c.id)
-        )
-        rows = (await self._connection.execute(query)).mappings()
-        return [self.track(row) for row in rows]
-
-    def add(self, channel: Channel) -> None:
-        self._identity_map.add(channel)
-
-    async def flush(self) -> list[DomainEvent]:
-        try:
-            for channel in self._identity_map.new():
-                await self._connection.execute(
-                    insert(channels).values(
-                        tenant_id=self._tenant_id,
-                        id=channel.id,
-                        version=channel.version,
-                        **_to_row(channel),
-                    )
-                )
-            for channel, changes, _ in self._identity_map.changed():
-                await self._write_changes(channels, channel, changes)
-        except IntegrityError as error:
-            if violated_constraint(error) == "uq_channels_tenant_id_name":
-                raise ChannelNameTaken from error
-            raise
-        return self._identity_map.settle()
+        return await self._all()
 
 
 def _to_row(channel: Channel) -> Row:
@@ -137,3 +97,12 @@ def _to_channel(row: Mapping[Any, Any]) -> Channel:
         ),
         catch_up=from_row(CatchUp, row),
     )
+
+
+_MAPPING = AggregateMapping(
+    table=channels,
+    to_row=_to_row,
+    from_row=_to_channel,
+    missing=ChannelNotFound,
+    refusals={"uq_channels_tenant_id_name": ChannelNameTaken},
+)

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import delete, insert, select, update
+from sqlalchemy import delete, update
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -17,49 +17,30 @@ from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.persistence.base.identity_map import (
-    IdentityMap,
     Row,
-    violated_constraint,
 )
-from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
 from commerce_agent.infrastructure.persistence.payments.tables import payment_accounts
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row, to_row
 
 
-class SqlPaymentAccountRepository(TenantStore):
+class SqlPaymentAccountRepository(OneRowRepository[PaymentAccount]):
     """SQL repository for one tenant's payment accounts, inside a transaction."""
 
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id)
-        self._identity_map: IdentityMap[PaymentAccount] = IdentityMap(_to_row)
-
-    async def get(self, account_id: PaymentAccountId) -> PaymentAccount:
-        account = await self.find(account_id)
-        if account is None:
-            raise PaymentAccountNotFound
-        return account
+        super().__init__(connection, tenant_id, _MAPPING)
 
     async def find(self, account_id: PaymentAccountId) -> PaymentAccount | None:
         known = self._identity_map.find(account_id)
-        if known is not None:
-            return known
-        query = select(payment_accounts).filter_by(tenant_id=self._tenant_id, id=account_id)
-        row = (await self._connection.execute(query)).mappings().one_or_none()
-        return None if row is None else self._identity_map.load(_to_account(row))
+        return known or await self._first(payment_accounts.c.id == account_id)
 
     async def all(self) -> Sequence[PaymentAccount]:
-        query = (
-            select(payment_accounts)
-            .where(payment_accounts.c.tenant_id == self._tenant_id)
-            .order_by(payment_accounts.c.id)
-        )
-        rows = (await self._connection.execute(query)).mappings()
-        return [self._identity_map.load(_to_account(row)) for row in rows]
-
-    def add(self, account: PaymentAccount) -> None:
-        self._identity_map.add(account)
+        return await self._all()
 
     async def remove(self, account: PaymentAccount) -> None:
         statement = delete(payment_accounts).filter_by(tenant_id=self._tenant_id, id=account.id)
@@ -73,28 +54,12 @@ class SqlPaymentAccountRepository(TenantStore):
         await self._connection.execute(own.filter_by(needs_setup=True).values(needs_setup=False))
 
     async def flush(self) -> list[DomainEvent]:
-        try:
+        with self._map_constraint_errors():
             # clear the old default first: a unique index allows only one
-            for account, changes, _ in sorted(
-                self._identity_map.changed(), key=lambda c: c[0].is_default
-            ):
+            changed = sorted(self._identity_map.changed(), key=lambda each: each[0].is_default)
+            for account, changes, _ in changed:
                 await self._write_changes(payment_accounts, account, changes)
-            for account in self._identity_map.new():
-                await self._connection.execute(
-                    insert(payment_accounts).values(
-                        tenant_id=self._tenant_id,
-                        id=account.id,
-                        version=account.version,
-                        **_to_row(account),
-                    )
-                )
-        except IntegrityError as error:
-            match violated_constraint(error):
-                case "uq_payment_accounts_tenant_id_name":
-                    raise PaymentAccountNameTaken from error
-                case "uq_payment_accounts_default":
-                    raise VersionConflict from error
-            raise
+            await self._insert_new()
         return self._identity_map.settle()
 
 
@@ -122,3 +87,15 @@ def _to_account(row: Mapping[Any, Any]) -> PaymentAccount:
         secret_key_ciphertext=bytes(row["secret_key_ciphertext"]),
         webhook_secret_ciphertext=None if webhook_secret is None else bytes(webhook_secret),
     )
+
+
+_MAPPING = AggregateMapping(
+    table=payment_accounts,
+    to_row=_to_row,
+    from_row=_to_account,
+    missing=PaymentAccountNotFound,
+    refusals={
+        "uq_payment_accounts_tenant_id_name": PaymentAccountNameTaken,
+        "uq_payment_accounts_default": VersionConflict,
+    },
+)

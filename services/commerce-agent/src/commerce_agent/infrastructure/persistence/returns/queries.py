@@ -91,11 +91,9 @@ class SqlReturnQueries(SqlQueries):
         rows = await self._execute(tenant_id, query, {"tenant": tenant_id, "id": return_id})
         return {photo_id: path for photo_id, path in rows if path}
 
-    async def counts(
-        self, tenant_id: TenantId, *, only_open: bool = False
-    ) -> Mapping[ReturnStatus, int]:
-        """Count the returns of each status, or of each open one."""
-        zeros = {each: 0 for each in ReturnStatus if each.is_open or not only_open}
+    async def counts(self, tenant_id: TenantId) -> Mapping[ReturnStatus, int]:
+        """Count the returns of each open status."""
+        zeros = {each: 0 for each in ReturnStatus if each.is_open}
         query = select(returns.c.status, func.count()).filter_by(tenant_id=tenant_id)
         query = query.where(returns.c.status.in_(zeros), text(f"NOT {of_test_order('returns')}"))
         rows = await self._execute(tenant_id, query.group_by(returns.c.status))

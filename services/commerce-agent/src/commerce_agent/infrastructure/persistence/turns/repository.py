@@ -180,10 +180,6 @@ class SqlTurnStore(TenantStore):
         steps = [_step(entry) for entry in entries]
         await self._execute(_APPEND, turn=turn_id, steps=steps, epoch=lease_epoch)
 
-    async def append_step(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
-        statement, values = _storing(turn_id, entry, lease)
-        return bool(await self._execute(statement.prepared, **values))
-
     async def find_result(self, turn_id: TurnId, *, step: int, call: int) -> ToolResultStep | None:
         found = await self._connection.execute(
             select(turn_steps.c.kind, turn_steps.c.body).filter_by(
@@ -264,7 +260,7 @@ class SqlTurnStore(TenantStore):
 async def commit_step(
     database: Database, tenant_id: TenantId, turn_id: TurnId, entry: JournalEntry, lease: Lease
 ) -> bool:
-    """Do what `SqlTurnStore.append_step` does, and commit it, in one round trip."""
+    """Do what `UnitOfWork.commit_step` says, in one round trip."""
     statement, values = _storing(turn_id, entry, lease)
     return bool(await statement.commit(database, tenant_id, values))
 

@@ -31,7 +31,7 @@ async def return_list(
     tab: Literal["waiting", "expected", "ended"] = "waiting",
     cursor: str | None = None,
 ) -> Response:
-    counts = await view.services.return_queries.counts(view.tenant_id, only_open=True)
+    counts = await view.services.return_queries.counts(view.tenant_id)
     page = await view.services.return_queries.list(
         view.tenant_id, statuses=_TABS[tab], limit=_PAGE_SIZE, cursor=cursor
     )

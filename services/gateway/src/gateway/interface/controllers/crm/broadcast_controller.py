@@ -5,7 +5,7 @@ from datetime import datetime
 from decimal import Decimal
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Response
+from fastapi import Depends, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.broadcast_queries import BroadcastProgress, RecipientStatus
@@ -27,7 +27,7 @@ from commerce_agent.domain.value_objects.ids import (
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import (
     Cursor,
     ExpectedVersion,
@@ -230,9 +230,7 @@ class RecipientResponse(ResponseBody):
     released_at: datetime | None
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/broadcasts", tags=["broadcasts"], route_class=ApiRoute
-)
+router = tenant_router("/broadcasts", tag="broadcasts")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.BROADCASTS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.BROADCASTS_WRITE))]

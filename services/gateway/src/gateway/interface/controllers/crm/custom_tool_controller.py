@@ -3,19 +3,17 @@
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 
 from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas import custom_tools as schemas
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/tools", tags=["webhooks"], route_class=ApiRoute
-)
+router = tenant_router("/tools", tag="webhooks")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.WEBHOOKS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.WEBHOOKS_WRITE))]

@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query, Request, Response
+from fastapi import Depends, Query, Request, Response
 from pydantic import Field, field_validator
 
 from commerce_agent.application.queries.customer_queries import (
@@ -25,7 +25,7 @@ from gateway.crm.dependencies import (
 )
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas import common
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
@@ -96,9 +96,7 @@ class CustomerResponse(common.ResponseBody):
     )
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/customers", tags=["customers"], route_class=ApiRoute
-)
+router = tenant_router("/customers", tag="customers")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.CUSTOMERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.CUSTOMERS_WRITE))]

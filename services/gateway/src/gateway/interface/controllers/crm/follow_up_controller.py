@@ -2,14 +2,14 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query
+from fastapi import Depends, Query
 
 from commerce_agent.application.queries.follow_up_queries import FollowUpFilter, FollowUpRow
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import FollowUpId
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
 from gateway.interface.schemas.follow_ups import (
     AutomaticKind,
@@ -23,9 +23,7 @@ from gateway.interface.schemas.follow_ups import (
 from gateway.wiring.conversations import FollowUpServices
 from shared.kernel.ids import ConversationId, TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}", tags=["conversations"], route_class=ApiRoute
-)
+router = tenant_router("", tag="conversations")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]

@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query, Request, Response
+from fastapi import Depends, Query, Request, Response
 from pydantic import BeforeValidator
 
 from commerce_agent.application.services.knowledge.search import MAX_RESULTS
@@ -12,7 +12,7 @@ from gateway.application.services.product_images import IMAGE_TYPES
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.files import file_body
 from gateway.interface.schemas.common import (
     Cursor,
@@ -37,9 +37,7 @@ from gateway.wiring.commerce import KnowledgeServices
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/knowledge", tags=["knowledge"], route_class=ApiRoute
-)
+router = tenant_router("/knowledge", tag="knowledge")
 
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.KNOWLEDGE_READ))]

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query, Request, Response
+from fastapi import Depends, Query, Request, Response
 from fastapi.responses import StreamingResponse
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
@@ -19,7 +19,7 @@ from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.controllers.crm.shipments.postage import requested_postage
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download, sheet_responses
 from gateway.interface.schemas.common import Cursor, ExpectedVersion, Limit, PageOf, set_etag
@@ -46,9 +46,7 @@ from gateway.interface.schemas.units import exact_or, unrounded
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/orders", tags=["orders"], route_class=ApiRoute
-)
+router = tenant_router("/orders", tag="orders")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query, Request, Response
+from fastapi import Depends, Query, Request, Response
 
 from commerce_agent.application.ports.catalogue import CatalogueSearch, SearchResult
 from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
@@ -15,7 +15,7 @@ from gateway.application.services.product_images import IMAGE_TYPES, ProductImag
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.files import file_body
 from gateway.interface.schemas.catalogue import (
     ProductCreate,
@@ -42,9 +42,7 @@ from gateway.interface.schemas.units import price_of, unrounded
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/products", tags=["products"], route_class=ApiRoute
-)
+router = tenant_router("/products", tag="products")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_WRITE))]

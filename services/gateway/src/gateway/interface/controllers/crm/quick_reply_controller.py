@@ -3,7 +3,7 @@
 from dataclasses import asdict
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Depends, Query, Response
+from fastapi import Depends, Query, Response
 from pydantic import Field
 
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
@@ -13,7 +13,7 @@ from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpde
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import (
     Cursor,
     ExpectedVersion,
@@ -97,9 +97,7 @@ class ExpandedTextResponse(ResponseBody):
     image: str
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/quick-replies", tags=["quick replies"], route_class=ApiRoute
-)
+router = tenant_router("/quick-replies", tag="quick replies")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.HELPDESK_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.HELPDESK_WRITE))]

@@ -4,13 +4,13 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import BaseModel, Field
 
 from commerce_agent.application.services.restore_review import RestoreReviewService
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from shared.kernel.ids import TenantId
 
 
@@ -21,9 +21,7 @@ class RestoreResponse(BaseModel):
     reviewed_by: str | None
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/restore", tags=["tenants"], route_class=ApiRoute
-)
+router = tenant_router("/restore", tag="tenants")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 Owner = Annotated[TenantId, Depends(PathTenant(Scope.ALL))]

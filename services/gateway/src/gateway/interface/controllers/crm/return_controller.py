@@ -4,7 +4,7 @@ from dataclasses import asdict, replace
 from functools import partial
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import Depends, Request, Response
 
 from commerce_agent.application.services.returns.counter_returns import (
     CounterReturnService,
@@ -18,7 +18,7 @@ from gateway.application.services.conversations.attachments import NoSuchFile
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.files import file_response
 from gateway.interface.schemas.common import (
     Cursor,
@@ -47,9 +47,7 @@ from shared.kernel.ids import TenantId
 from shared.media.kinds import file_type
 from shared.media.shop import ShopMedia
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/returns", tags=["returns"], route_class=ApiRoute
-)
+router = tenant_router("/returns", tag="returns")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]

@@ -3,7 +3,7 @@
 from dataclasses import asdict
 from typing import Annotated, Literal
 
-from fastapi import APIRouter, Depends, Request
+from fastapi import Depends, Request
 from pydantic import BaseModel, Field, StrictBool
 
 from commerce_agent.application.services.tenants import TenantService
@@ -13,7 +13,7 @@ from commerce_agent.domain.value_objects.ids import ProductId
 from gateway.application.services.product_images import IMAGE_TYPES, ProductImageService
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.files import file_body
 from gateway.interface.schemas.common import RequestBody
 from shared.config.settings import PlatformSettings
@@ -43,9 +43,7 @@ class StorefrontResponse(BaseModel):
         return cls(enabled=tenant.storefront_enabled, url=url, **asdict(tenant.storefront))
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/storefront", tags=["tenants"], route_class=ApiRoute
-)
+router = tenant_router("/storefront", tag="tenants")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from functools import partial
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Depends, Query, Response
+from fastapi import Depends, Query, Response
 from pydantic import AfterValidator, AwareDatetime, Field
 
 from commerce_agent.application.queries.tenant_queries import TenantQueries
@@ -18,7 +18,7 @@ from commerce_agent.infrastructure.persistence.vouchers import SqlVoucherQueries
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import (
     Cursor,
     ExpectedVersion,
@@ -153,9 +153,7 @@ def _only(values: dict[str, Any], names: set[str]) -> dict[str, Any]:
     return {name: value for name, value in values.items() if name in names}
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/vouchers", tags=["vouchers"], route_class=ApiRoute
-)
+router = tenant_router("/vouchers", tag="vouchers")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_WRITE))]

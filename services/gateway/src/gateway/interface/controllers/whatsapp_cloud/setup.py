@@ -2,21 +2,19 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import Field
 
 from commerce_agent.application.services.channels.cloud_numbers import CloudSetup
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel import limits
 from shared.kernel.ids import ChannelId, TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/channels", tags=["channels"], route_class=ApiRoute
-)
+router = tenant_router("/channels", tag="channels")
 
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.CHANNELS_WRITE))]
 

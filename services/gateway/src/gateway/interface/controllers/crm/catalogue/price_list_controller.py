@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Response
+from fastapi import Depends, Response
 from pydantic import Field
 
 from commerce_agent.application.services.price_lists import PriceListService
@@ -13,7 +13,7 @@ from commerce_agent.domain.value_objects.pricing import Percent
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas import common
 from gateway.interface.schemas.units import PriceAmount, PriceInput
 from shared.kernel import limits
@@ -96,7 +96,7 @@ class CustomerPriceList(common.ResponseBody):
     price_list_id: PriceListId | None
 
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["products"], route_class=ApiRoute)
+router = tenant_router("", tag="products")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_WRITE))]

@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Query
+from fastapi import Depends, Query
 from pydantic import Field
 
 from commerce_agent.application.queries.product_queries import ProductQueries
@@ -16,7 +16,7 @@ from commerce_agent.infrastructure.persistence.catalogue.stock_queries import Sq
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.catalogue import OnHand
 from gateway.interface.schemas.common import (
     Cursor,
@@ -41,7 +41,7 @@ from gateway.interface.schemas.units import (
 from shared.kernel import limits
 from shared.kernel.ids import TenantId, new_id
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["products"], route_class=ApiRoute)
+router = tenant_router("", tag="products")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_READ))]
 UnitCost = Annotated[PriceAmount | None, Field(description="Null without `products:write`.")]

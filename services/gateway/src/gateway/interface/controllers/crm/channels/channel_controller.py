@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Response
+from fastapi import Depends, Response
 
 from commerce_agent.application.queries.channel_queries import ChannelQueries, ChannelRow
 from commerce_agent.application.services.channels.channel_service import ChannelService
@@ -11,7 +11,7 @@ from gateway.application.public_urls import PublicAddresses
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.channels import (
     ChannelCreate,
     ChannelCreated,
@@ -30,9 +30,7 @@ from gateway.interface.schemas.common import (
 from shared.channels.capabilities import ChannelKind
 from shared.kernel.ids import ChannelId, TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/channels", tags=["channels"], route_class=ApiRoute
-)
+router = tenant_router("/channels", tag="channels")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.CHANNELS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.CHANNELS_WRITE))]

@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Annotated, Literal
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import Field
 
 from commerce_agent.application.services.whatsapp_templates import (
@@ -25,7 +25,7 @@ from commerce_agent.infrastructure.persistence.conversations.queries import SqlC
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import PageOf, RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.whatsapp import SentMessageResponse
 from shared.kernel import limits
@@ -132,9 +132,7 @@ class ServiceWindowResponse(ResponseBody):
     closes_at: datetime | None
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}", tags=["WhatsApp templates"], route_class=ApiRoute
-)
+router = tenant_router("", tag="WhatsApp templates")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.CHANNELS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.CHANNELS_WRITE))]

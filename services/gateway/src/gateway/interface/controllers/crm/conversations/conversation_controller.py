@@ -3,7 +3,7 @@
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Header, Query, Response
+from fastapi import Depends, Header, Query, Response
 
 from commerce_agent.application.queries.conversation_queries import (
     ConversationFilter,
@@ -32,7 +32,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import MembersOnly
 from gateway.interface.errors import errors
 from gateway.interface.formatting.chat import refusals, turn_ending
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.files import file_response
 from gateway.interface.i18n.negotiation import language_of
 from gateway.interface.i18n.translations import use_language
@@ -53,9 +53,7 @@ from gateway.interface.schemas.whatsapp import SentMessageResponse
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/conversations", tags=["conversations"], route_class=ApiRoute
-)
+router = tenant_router("/conversations", tag="conversations")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]

@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import Field
 
 from commerce_agent.application.queries.conversation_queries import ConversationFilter
@@ -16,7 +16,7 @@ from gateway.application.services.conversations.outreach import Outreach
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.whatsapp import SentMessageResponse
 from shared.kernel import limits
@@ -70,9 +70,7 @@ class PaymentLinkSend(RequestBody):
     order_id: OrderId
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}", tags=["conversations"], route_class=ApiRoute
-)
+router = tenant_router("", tag="conversations")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]

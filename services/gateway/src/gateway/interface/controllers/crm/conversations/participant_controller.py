@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import Field
 
 from commerce_agent.application.queries.conversation_queries import DraftRow, ParticipantRow
@@ -18,7 +18,7 @@ from gateway.application.services.conversations.presence import (
 )
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, SignedInMember
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
@@ -51,11 +51,7 @@ class DraftResponse(ResponseBody):
     updated_at: datetime | None = None
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/conversations/{conversation_id}",
-    tags=["conversations"],
-    route_class=ApiRoute,
-)
+router = tenant_router("/conversations/{conversation_id}", tag="conversations")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]

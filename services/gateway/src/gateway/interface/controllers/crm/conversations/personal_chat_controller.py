@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import Field
 
 from commerce_agent.infrastructure.persistence.proposals.personal_chats import (
@@ -14,7 +14,7 @@ from gateway.application.services.conversations.personal_chats import PersonalCh
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,
@@ -26,11 +26,7 @@ from gateway.interface.schemas.common import (
 )
 from shared.kernel.ids import ConversationId, TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/personal-chats",
-    tags=["conversations"],
-    route_class=ApiRoute,
-)
+router = tenant_router("/personal-chats", tag="conversations")
 
 ChatReader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
 ModeWriter = Annotated[TenantId, Depends(PathTenant(Scope.CHANNELS_WRITE))]

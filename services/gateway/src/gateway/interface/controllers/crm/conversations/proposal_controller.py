@@ -3,7 +3,7 @@
 from functools import partial
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query
+from fastapi import Depends, Query
 
 from commerce_agent.application.services.proposals.acceptance import Acceptance
 from commerce_agent.application.services.proposals.requests import ReadingRequests
@@ -24,7 +24,7 @@ from gateway.application.services.conversations.proposal_rights import (
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,
@@ -39,9 +39,7 @@ from gateway.interface.schemas.proposal_decisions import (
 from gateway.interface.schemas.proposals import ProposalResponse, ProposalReviewResponse
 from shared.kernel.ids import ConversationId, TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}", tags=["conversations"], route_class=ApiRoute
-)
+router = tenant_router("", tag="conversations")
 
 ChatReader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
 ChatWriter = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]

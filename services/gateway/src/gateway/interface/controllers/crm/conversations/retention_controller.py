@@ -2,18 +2,16 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 
 from commerce_agent.application.services.tenants import TenantService
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import RequestBody
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}", tags=["conversations"], route_class=ApiRoute
-)
+router = tenant_router("", tag="conversations")
 
 ShopReader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 ShopWriter = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]

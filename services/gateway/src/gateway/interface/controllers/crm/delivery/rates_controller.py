@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 
 from commerce_agent.application.ports.delivery import NotTrackable
 from commerce_agent.application.queries.order_queries import OrderQueries
@@ -14,7 +14,7 @@ from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.delivery import (
     RateRequest,
     RatesResponse,
@@ -24,7 +24,7 @@ from gateway.interface.schemas.delivery import (
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipping"], route_class=ApiRoute)
+router = tenant_router("", tag="shipping")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]

@@ -2,14 +2,14 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 
 from commerce_agent.application.services.delivery.service import DeliveryService
 from commerce_agent.domain.services.delivery.couriers import CourierAccount
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.delivery import (
     CourierAccountBody,
     CourierAccountResponse,
@@ -17,7 +17,7 @@ from gateway.interface.schemas.delivery import (
 )
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipping"], route_class=ApiRoute)
+router = tenant_router("", tag="shipping")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]

@@ -4,13 +4,13 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 
 from gateway.application.services.dead_letter_service import DeadLetterService
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, ResponseBody, page_of
 from shared.kernel.ids import TenantId
 
@@ -27,9 +27,7 @@ class DeadLetterResponse(ResponseBody):
     redriven_at: datetime | None
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/dead-letters", tags=["dead letters"], route_class=ApiRoute
-)
+router = tenant_router("/dead-letters", tag="dead letters")
 
 
 @router.get("")

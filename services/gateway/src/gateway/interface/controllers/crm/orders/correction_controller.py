@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import Field
 
 from commerce_agent.application.queries.tenant_queries import TenantQueries
@@ -27,7 +27,7 @@ from gateway.interface.controllers.crm.orders.responses import (
     Responses,
 )
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import (
     ExpectedVersion,
     Moment,
@@ -44,9 +44,7 @@ from gateway.interface.schemas.units import QuantityBody, exact_or
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=ApiRoute
-)
+router = tenant_router("/orders/{order_id}", tag="orders")
 
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
 _ERRORS = errors(409, 412, 503)

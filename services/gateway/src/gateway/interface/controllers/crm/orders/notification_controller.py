@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import Field
 
 from commerce_agent.application.ports.notifications import NotificationTemplate
@@ -14,7 +14,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
@@ -62,9 +62,7 @@ class PreviewResponse(ResponseBody):
     text: str
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/notices", tags=["orders"], route_class=ApiRoute
-)
+router = tenant_router("/notices", tag="orders")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]

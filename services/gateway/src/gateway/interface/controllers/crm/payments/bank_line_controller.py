@@ -6,7 +6,7 @@ from functools import partial
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Query, Request
+from fastapi import Depends, Query, Request
 
 from commerce_agent.application.queries.bank_line_queries import BankLineFilter, BankLineQueries
 from commerce_agent.application.services.bank_lines.matching.private_lines import PrivateLineService
@@ -18,7 +18,7 @@ from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, current
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.controllers.crm.payments.recording import CurrentRecording
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.bank_lines import (
     BankLineApplication,
     BankLineResponse,
@@ -33,9 +33,7 @@ from gateway.interface.schemas.orders import chosen_notify
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/bank-lines", tags=["payments"], route_class=ApiRoute
-)
+router = tenant_router("/bank-lines", tag="payments")
 
 
 class _Recorder(PathTenant):

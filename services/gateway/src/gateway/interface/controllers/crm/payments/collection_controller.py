@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from datetime import datetime
 from typing import Annotated, Unpack
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import Depends, Request, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.order_queries import OrderQueries
@@ -21,7 +21,7 @@ from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.controllers.crm.payments.recording import CurrentRecording
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.files import file_response
 from gateway.interface.schemas import common
 from gateway.interface.schemas.orders import OrderResponse, ParcelReturn, chosen_notify
@@ -88,7 +88,7 @@ class UnmatchedProofResponse(common.ResponseBody):
         return cls.model_validate(overview.proof).model_copy(update=others)
 
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
+router = tenant_router("", tag="payments")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]

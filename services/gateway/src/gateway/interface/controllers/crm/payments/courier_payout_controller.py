@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import Field
 
 from commerce_agent.application.services.courier_payouts import CourierPayoutService, NewPayout
@@ -20,7 +20,7 @@ from commerce_agent.infrastructure.persistence.courier_payouts.queries import (
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,
@@ -35,7 +35,7 @@ from gateway.interface.schemas.money import AmountInput
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
+router = tenant_router("", tag="payments")
 
 Recorder = Annotated[TenantId, Depends(PathTenant(Scope.PAYMENTS_RECORD))]
 Payouts = Service[CourierPayoutService]

@@ -1,7 +1,5 @@
 """Routes for customers' debts: their list, opening balances, and a payment for the oldest first."""
 
-from fastapi import APIRouter
-
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.debts import DebtQueries
 from commerce_agent.application.services.orders.debts import DebtService
@@ -14,7 +12,7 @@ from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.controllers.crm.payments.deposit_controller import Reader
 from gateway.interface.controllers.crm.payments.manual_payment_controller import Recorder
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import Cursor, Limit
 from gateway.interface.schemas.debts import DebtorsResponse
 from gateway.interface.schemas.deposits import OpeningBalanceCorrection, OpeningBalanceCreate
@@ -22,7 +20,7 @@ from gateway.interface.schemas.orders import OrderResponse
 from gateway.interface.schemas.payments import PaymentResponse
 from gateway.interface.schemas.receipts import DebtPaymentRecord
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
+router = tenant_router("", tag="payments")
 
 
 @router.get("/debts")

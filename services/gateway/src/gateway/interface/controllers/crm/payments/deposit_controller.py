@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 
 from commerce_agent.application.queries.receivables import ReceivableQueries
 from commerce_agent.application.services.orders.deposits import DepositService
@@ -12,7 +12,7 @@ from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.controllers.crm.payments.manual_payment_controller import Recorder
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import Cursor, Limit
 from gateway.interface.schemas.deposits import (
     CollectLater,
@@ -23,7 +23,7 @@ from gateway.interface.schemas.deposits import (
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
+router = tenant_router("", tag="payments")
 
 ShopReader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 ShopWriter = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]

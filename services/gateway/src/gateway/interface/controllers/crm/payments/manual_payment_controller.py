@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Request
+from fastapi import Depends, Request
 
 from commerce_agent.application.services.orders.receipts import ReceiptService
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
@@ -11,7 +11,7 @@ from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.controllers.crm.payments.recording import CurrentRecording
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import PageOf
 from gateway.interface.schemas.orders import OrderResponse, chosen_notify
 from gateway.interface.schemas.payments import PaymentResponse, PaymentReversal
@@ -24,7 +24,7 @@ from gateway.interface.schemas.receipts import (
 )
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
+router = tenant_router("", tag="payments")
 
 Recorder = Annotated[TenantId, Depends(PathTenant(Scope.PAYMENTS_RECORD))]
 Cashier = Annotated[TenantId, Depends(Collector(Right.TAKE_CASH))]

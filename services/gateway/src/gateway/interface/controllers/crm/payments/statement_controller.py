@@ -5,7 +5,7 @@ from dataclasses import asdict, replace
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Header, Query, Request
+from fastapi import Depends, Header, Query, Request
 from pydantic import Field
 
 from commerce_agent.application.services.imports.options import ImportOptions
@@ -22,12 +22,12 @@ from gateway.interface.controllers.crm.import_controller import (
 )
 from gateway.interface.controllers.crm.payments.bank_line_controller import BankRecorder
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.files import file_body, spooled_body
 from gateway.interface.schemas.common import ResponseBody
 from shared.kernel import limits
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", route_class=ApiRoute, tags=["payments"])
+router = tenant_router("", tag="payments")
 _BODY = file_body(*SHEET_TYPES, "application/pdf")
 
 

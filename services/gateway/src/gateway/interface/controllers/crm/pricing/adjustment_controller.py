@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
@@ -13,15 +13,13 @@ from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import ExpectedVersion
 from gateway.interface.schemas.orders import OrderResponse
 from gateway.interface.schemas.pricing import DiscountBody, ShippingFeeBody, VoucherCode
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=ApiRoute
-)
+router = tenant_router("/orders/{order_id}", tag="orders")
 
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
 

@@ -3,14 +3,14 @@
 from decimal import Decimal
 from typing import Annotated, Self
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import BaseModel, Field
 
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.value_objects.reports.cost_rates import RATE_NAMES, CostRates
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import RequestBody
 from shared.kernel.ids import TenantId
 
@@ -38,9 +38,7 @@ class CostRatesResponse(BaseModel):
         return cls(currency=rates.currency, entered=dict(rates.entered), effective=effective)
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/cost-rates", tags=["tenants"], route_class=ApiRoute
-)
+router = tenant_router("/cost-rates", tag="tenants")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]

@@ -2,14 +2,14 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import Field
 
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.value_objects.pricing import Percent, TaxRule
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import RequestBody
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
@@ -48,7 +48,7 @@ class TaxBody(RequestBody):
         )
 
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}/tax", tags=["tenants"], route_class=ApiRoute)
+router = tenant_router("/tax", tag="tenants")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]

@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Annotated, Self
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Query
+from fastapi import Depends, Query
 from pydantic import Field
 
 from commerce_agent.application.queries.activity_queries import (
@@ -21,7 +21,7 @@ from commerce_agent.infrastructure.persistence.activity.queries import SqlActivi
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,
@@ -33,7 +33,7 @@ from gateway.interface.schemas.common import (
 )
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["activity"], route_class=ApiRoute)
+router = tenant_router("", tag="activity")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]

@@ -1,7 +1,5 @@
 """Routes that compare the bank accounts with the books."""
 
-from fastapi import APIRouter
-
 from commerce_agent.application.services.bank_lines.matching.comparisons import (
     BankComparisonService,
 )
@@ -12,13 +10,11 @@ from commerce_agent.infrastructure.persistence.bank_lines.comparisons import (
 from gateway.crm.dependencies import Service
 from gateway.interface.controllers.crm.payments.bank_line_controller import BankReader, BankRecorder
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.bank_comparisons import BankComparisonResponse, MissingEntry
 from gateway.interface.schemas.common import Cursor, Limit, PageOf
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/bank-comparisons", tags=["payments"], route_class=ApiRoute
-)
+router = tenant_router("/bank-comparisons", tag="payments")
 
 Comparisons = Service[SqlBankComparisonQueries]
 

@@ -5,7 +5,7 @@ from datetime import date
 from typing import Annotated, Any, Literal
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Query, Request
+from fastapi import Depends, Query, Request
 from fastapi.responses import StreamingResponse
 from pydantic import BeforeValidator, Field
 
@@ -32,16 +32,14 @@ from gateway.crm.dependencies import (
 )
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download, sheet_responses
 from gateway.interface.schemas.common import Cursor, Limit, PageOf
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/reports", tags=["reports"], route_class=ApiRoute
-)
+router = tenant_router("/reports", tag="reports")
 
 Name = Annotated[str | None, Query(max_length=limits.NAME, pattern=r"^[^\x00]*$")]
 FirstDay = Annotated[

@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Annotated, Any, Self
 from uuid import UUID
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import Field
 
 from commerce_agent.application.services.expenses import ExpenseService
@@ -20,7 +20,7 @@ from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.crm.dependencies import Collector, CurrentCaller, Service
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import (
     Moment,
     MoneyAmount,
@@ -32,9 +32,7 @@ from gateway.interface.schemas.money import MoneyInput
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/expenses", tags=["payments"], route_class=ApiRoute
-)
+router = tenant_router("/expenses", tag="payments")
 
 Cashier = Annotated[TenantId, Depends(Collector(Right.TAKE_CASH))]
 

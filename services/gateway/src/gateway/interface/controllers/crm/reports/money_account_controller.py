@@ -4,7 +4,7 @@ from datetime import date, datetime
 from typing import Annotated, Self
 from uuid import UUID
 
-from fastapi import APIRouter, Query
+from fastapi import Query
 from pydantic import AwareDatetime, Field
 
 from commerce_agent.application.ports.cash_book import AccountBalance
@@ -17,17 +17,13 @@ from commerce_agent.domain.value_objects.payments import EARLIEST_PAYMENT
 from gateway.crm.dependencies import CurrentCaller, Service
 from gateway.interface.controllers.crm.payments.bank_line_controller import BankReader, BankRecorder
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.money import AmountInput, MinorUnitsInput
 from shared.kernel import limits
 from shared.kernel.money import Money
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/money-accounts",
-    tags=["payments"],
-    route_class=ApiRoute,
-)
+router = tenant_router("/money-accounts", tag="payments")
 
 Accounts = Service[MoneyAccountService]
 Moment = Annotated[

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated, Any, Final
 
-from fastapi import APIRouter, Depends, Query, Request
+from fastapi import Depends, Query, Request
 from fastapi.responses import StreamingResponse
 from pydantic import BaseModel, Field
 
@@ -24,7 +24,7 @@ from commerce_agent.domain.value_objects.reports.period import Interval
 from gateway.crm.dependencies import CurrentCaller, PathTenant, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download, sheet_responses
 from shared.kernel.ids import TenantId
@@ -46,9 +46,7 @@ class SeriesResponse[Row](RankingResponse[Row]):
     total: Row
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/reports", tags=["reports"], route_class=ApiRoute
-)
+router = tenant_router("/reports", tag="reports")
 
 
 @dataclass(frozen=True, slots=True)

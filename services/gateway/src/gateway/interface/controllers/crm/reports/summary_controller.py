@@ -3,19 +3,17 @@
 from datetime import date
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query
+from fastapi import Depends, Query
 
 from commerce_agent.application.services.reports.financial_summary import FinancialSummaryService
 from commerce_agent.application.services.reports.report_service import ReportService
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.financial_summary import FinancialSummaryResponse
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/reports", tags=["reports"], route_class=ApiRoute
-)
+router = tenant_router("/reports", tag="reports")
 
 
 @router.get("/summary")

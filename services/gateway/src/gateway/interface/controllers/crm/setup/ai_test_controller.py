@@ -5,7 +5,7 @@ from operator import not_
 from typing import Annotated, Literal
 from uuid import UUID
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import AliasChoices, Field, StringConstraints, field_validator
 
 from commerce_agent.application.services.ai_tests.ai_test_service import AiTestService
@@ -13,7 +13,7 @@ from commerce_agent.domain.entities.ai_test import AiTest, AiTestRun, Ending, Ve
 from gateway.application.services.llm.configs import LLMConfigs
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import PageOf, RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.money import MoneyInput
 from gateway.interface.schemas.units import ExactInput, exact_beside
@@ -22,9 +22,7 @@ from shared.kernel.errors import Invalid
 from shared.kernel.exact import exact, json_number, nearest_count, with_decimals
 from shared.kernel.ids import ConversationId, TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/ai", tags=["knowledge"], route_class=ApiRoute
-)
+router = tenant_router("/ai", tag="knowledge")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]

@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query
+from fastapi import Depends, Query
 
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.services.tenants import TenantService
@@ -12,7 +12,7 @@ from gateway.application.services.setup.model_choice import PROVIDERS
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.channels import ChannelResponse
 from gateway.interface.schemas.llm.models import ProbeResponse
 from gateway.interface.schemas.setup import (
@@ -32,7 +32,7 @@ from gateway.interface.simulator.delivery import Delivery
 from gateway.wiring.setup import SetupServices
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["setup"], route_class=ApiRoute)
+router = tenant_router("", tag="setup")
 
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]

@@ -23,15 +23,13 @@ from gateway.interface.controllers.crm.shipments.packing_controller import (
     Writer,
 )
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.schemas import common
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/shipments", tags=["shipments"], route_class=ApiRoute
-)
+router = tenant_router("/shipments", tag="shipments")
 webhook = APIRouter(include_in_schema=False, dependencies=PUBLIC)
 
 

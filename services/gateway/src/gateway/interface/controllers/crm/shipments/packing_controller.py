@@ -2,7 +2,7 @@
 
 from typing import Annotated, Self
 
-from fastapi import APIRouter, Depends, Query
+from fastapi import Depends, Query
 from pydantic import Field, model_validator
 
 from commerce_agent.application.queries.packing_queries import (
@@ -24,15 +24,13 @@ from gateway.interface.controllers.crm.orders.responses import (
     Responses,
 )
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas import common
 from gateway.interface.schemas.orders import OrderResponse
 from gateway.interface.schemas.units import ExactOutput, RoundedSteps, ShownUnit, UnitBody, exact_of
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/shipments", tags=["shipments"], route_class=ApiRoute
-)
+router = tenant_router("/shipments", tag="shipments")
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_FULFIL))]

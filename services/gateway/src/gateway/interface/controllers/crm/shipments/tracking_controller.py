@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Request
+from fastapi import Depends, Request
 from pydantic import Field
 
 from commerce_agent.application.services.imports.options import ImportOptions
@@ -23,13 +23,13 @@ from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.controllers.crm.shipments.packing_controller import Refusal, Writer
 from gateway.interface.controllers.crm.shipments.postage import requested_postage
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.files import spooled_body
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.orders import OrderResponse, PostageBody, PostagePayment
 from shared.kernel import limits
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipments"], route_class=ApiRoute)
+router = tenant_router("", tag="shipments")
 
 
 class TrackingNumber(RequestBody):

@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Request
+from fastapi import Depends, Request
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscription
@@ -12,7 +12,7 @@ from commerce_agent.infrastructure.persistence.alerts.settings import SqlAlertSe
 from gateway.crm.dependencies import PathTenant, Service, SignedInMember
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute, bearer
+from gateway.interface.http.api_route import bearer, tenant_router
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel import limits
 from shared.kernel.ids import TenantId
@@ -85,9 +85,7 @@ class TestAlertResponse(ResponseBody):
     queued: int = Field(description="The number of devices and phones that it is sent to.")
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/me/alerts", tags=["alerts"], route_class=ApiRoute
-)
+router = tenant_router("/me/alerts", tag="alerts")
 
 
 Shop = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_READ))]
