@@ -6,6 +6,8 @@ from email.message import EmailMessage
 from email.utils import formatdate, parseaddr
 from typing import Final
 
+lazy import aiosmtplib
+
 from commerce_agent.application.tasks import Email, email_of
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
 from shared.config.settings import EmailSettings, is_public_url
@@ -79,8 +81,6 @@ class SmtpMailer:
         return message
 
     async def _send(self, message: EmailMessage) -> None:
-        import aiosmtplib
-
         settings = self.settings
         if settings.smtp_host is None:
             raise EmailFailed("SMTP_HOST is not set for the commerce agent.")
@@ -110,8 +110,6 @@ class SmtpMailer:
 
 
 def _explain(error: Exception) -> Cause | None:
-    import aiosmtplib
-
     match error.__cause__:
         case aiosmtplib.SMTPRecipientsRefused():  # one bad address
             return None

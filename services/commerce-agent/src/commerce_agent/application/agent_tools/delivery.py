@@ -69,7 +69,7 @@ from commerce_agent.domain.services.delivery.schedule import TimeNotAvailable
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.catalogue.options import line_amount, with_surcharges
 from commerce_agent.domain.value_objects.catalogue.units import Units
-from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.shipping_rule import ShippingFeeNeeded
@@ -259,9 +259,9 @@ class DeliveryTools:
     shipping: DeliveryService
     customer_orders: CustomerOrders
     products: ProductQueries
-    questions: QuestionService | None = None
-    price_lists: PriceListService | None = None
-    destinations: DeliveryResolver | None = None
+    questions: QuestionService
+    price_lists: PriceListService
+    destinations: DeliveryResolver
 
     async def quote_shipping(
         self,
@@ -277,7 +277,9 @@ class DeliveryTools:
         Raises `UnknownHandle`, `NotForSale`, `LocationNeeded`, `TooFar`.
         """
         items, subtotal = await self._goods(context, product, quantity)
-        destination = Destination(await self._place(context, place.strip() or region or ""))
+        destination = Destination(
+            await self.destinations.for_estimate(context, place.strip() or region or "")
+        )
         place = destination.delivery.address
         # A name that is no district may be a village of the home city, which the estimate names.
         if context.delivery.needs_place and (region or find_places(place)):
@@ -386,7 +388,7 @@ class DeliveryTools:
             isinstance(error, OutsideDeliveryArea)
             and context.delivery.outside is OutsideArea.ASK_STAFF
         )
-        if not (is_for_staff and self.questions):
+        if not is_for_staff:
             return problem(context, error, order)
         outcome = staff_asked(context, error, order)
         question = _STAFF_QUESTION.get(context.language, _STAFF_QUESTION["id"])
@@ -397,11 +399,6 @@ class DeliveryTools:
             effect=context.change(lambda _: replace(outcome, facts=(STAFF_NOTIFIED,))),
         )
         return None
-
-    async def _place(self, context: AgentContext, place: str) -> Delivery:
-        if self.destinations is None:
-            return Delivery(method=DeliveryMethod.SHIPPING, address=place)
-        return await self.destinations.for_estimate(context, place)
 
     async def _goods(
         self, context: AgentContext, code: str | None, quantity: Units

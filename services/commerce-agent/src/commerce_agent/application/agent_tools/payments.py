@@ -128,7 +128,7 @@ class PaymentTools:
 
     payments: PaymentService
     orders: CustomerOrders
-    show_recap: ShowRecap | None = None
+    show_recap: ShowRecap
 
     async def initiate_payment(
         self, context: AgentContext, *, order: str | None = None
@@ -227,8 +227,6 @@ class PaymentTools:
                 state=ConversationState.CHECKOUT,
                 blocks=(block,),
             )
-        if self.show_recap is None:
-            return thanks
 
         def after_thanks(outcome: ToolOutcome) -> ToolOutcome:
             facts = (*thanks.facts, *outcome.facts)

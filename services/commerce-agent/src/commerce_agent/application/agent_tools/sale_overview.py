@@ -53,10 +53,10 @@ class SaleOverview:
 
     customer_orders: CustomerOrders
     products: ProductQueries
-    price_lists: PriceListService | None = None
-    uow: UnitOfWorkFactory | None = None
-    knowledge: KnowledgeSearch | None = None
-    search: CatalogueSearch | None = None
+    price_lists: PriceListService
+    uow: UnitOfWorkFactory
+    knowledge: KnowledgeSearch
+    search: CatalogueSearch
 
     async def __call__(self, context: AgentContext) -> ToolOutcome:
         basket = None
@@ -95,7 +95,7 @@ class SaleOverview:
         return change if change and change.replaces in for_staff else None
 
     async def _named_goods(self, context: AgentContext, shown: TurnFacts) -> list[str]:
-        if self.search is None or context.background.catalogue or context.agreed:
+        if context.background.catalogue or context.agreed:
             return []
         named = await self.search.named_goods(context.tenant_id, context.customer_text)
         names = [set(words_of(f"{each.name} {each.variant}")) for each in shown.products]
@@ -107,7 +107,7 @@ class SaleOverview:
         passages = context.background.knowledge
         data = {}
         # code answers a plain yes without the model
-        if self.knowledge and context.background.has_large_knowledge and not context.agreed:
+        if context.background.has_large_knowledge and not context.agreed:
             topic = _topic(context, basket)
             passages = await best_passages(
                 self.knowledge,
@@ -124,7 +124,7 @@ class SaleOverview:
         return ToolOutcome(result=result, known=known, passages=passages)
 
     async def _returns(self, context: AgentContext, orders: Sequence[Order]) -> list[Return]:
-        if self.uow is None or not (orders and context.background.has_returns):
+        if not (orders and context.background.has_returns):
             return []
         async with self.uow(context.tenant_id) as uow:
             found = await uow.returns.of_customer(context.customer_id)

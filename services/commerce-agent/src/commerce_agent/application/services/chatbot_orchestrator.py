@@ -82,8 +82,8 @@ class ChatbotOrchestrator:
         places: LocationFinder,
         map_links: MapLinkResolver,
         conversations: ConversationService,
-        knowledge: KnowledgeTools | None = None,
-        stock_requests: StockRequestService | None = None,
+        knowledge: KnowledgeTools,
+        stock_requests: StockRequestService,
         shipping: DeliveryService | None = None,
         tool_caller: CustomToolCaller | None = None,
     ) -> None:
@@ -95,7 +95,7 @@ class ChatbotOrchestrator:
         self._price_list = PriceListTool(search, price_lists)
         customer_orders = CustomerOrders(order_queries)
         self._customers = CustomerTools(customers, customer_orders)
-        questions = knowledge.questions if knowledge else None
+        questions = knowledge.questions
         destinations = DeliveryResolver(customers, places, map_links)
         self._shipping = (
             DeliveryTools(shipping, customer_orders, products, questions, price_lists, destinations)
@@ -121,13 +121,13 @@ class ChatbotOrchestrator:
             products,
             price_lists,
             orders.uow,
-            knowledge.search if knowledge else None,
+            knowledge.search,
             search,
         )
         self._helpdesk = HelpdeskTools(labels=labels, tickets=tickets)
         self._hand_over = HandOverTools(conversations)
         self._custom = CustomToolExecutor(tool_caller) if tool_caller else _no_custom_tools
-        self._knowledge = knowledge or KnowledgeTools()
+        self._knowledge = knowledge
         self.executors = self._register_tool_executors()
         self._runner = build_runner(self.executors)
 

@@ -11,6 +11,8 @@ from urllib.parse import urlsplit
 
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+lazy from py_vapid import Vapid
+lazy from pywebpush import WebPusher
 
 from commerce_agent.domain.value_objects.alert import PushSubscription
 
@@ -31,10 +33,6 @@ def push_request(
     subscription: PushSubscription, content: bytes, *, vapid_key: str, contact: str
 ) -> tuple[dict[str, str], bytes]:
     """Return the headers and the body. ``contact`` is a URL that identifies the sender."""
-    # imported lazily: they load two HTTP libraries
-    from py_vapid import Vapid
-    from pywebpush import WebPusher
-
     keys = {"p256dh": subscription.p256dh, "auth": subscription.auth}
     body = WebPusher({"endpoint": subscription.endpoint, "keys": keys}).encode(content)["body"]
     endpoint = urlsplit(subscription.endpoint)

@@ -56,7 +56,7 @@ class ReplyFacts:
     knowledge: KnowledgeSearch
     catalogue: CatalogueSearch
     orders: OrderQueries
-    price_lists: PriceListService | None = None
+    price_lists: PriceListService
 
     async def about(
         self, shop: TenantRow, questions: Sequence[str], customer_id: CustomerId | None = None
@@ -69,7 +69,7 @@ class ReplyFacts:
             passages += [f"{hit.title}\n{hit.text}" for hit in hits]
             found = await self.catalogue.search(shop.id, question, limit=_MAX_RESULTS)
             rows: Sequence[ProductRow] = found.products
-            if self.price_lists and customer_id:
+            if customer_id:
                 rows = await self.price_lists.priced_for(shop.id, customer_id, rows)
             products += [_product(each, shop.language) for each in rows]
         profile = shop.profile
@@ -247,8 +247,8 @@ class StaffAssistant:
     tenants: TenantQueries
     facts: ReplyFacts
     jobs: AssistantJobs
-    readings: ReadingRequests | None = None
-    uow: UnitOfWorkFactory | None = None
+    readings: ReadingRequests
+    uow: UnitOfWorkFactory
 
     async def propose_reply(
         self, tenant_id: TenantId, conversation_id: ConversationId, caller: Caller
@@ -262,9 +262,7 @@ class StaffAssistant:
         await self.jobs.require_model(await self.tenants.get(tenant_id))
         try:
             async with asyncio.timeout(_TIMEOUT.total_seconds()):
-                text = (
-                    await self.readings.reply(tenant_id, conversation_id) if self.readings else None
-                )
+                text = await self.readings.reply(tenant_id, conversation_id)
         except TimeoutError as error:
             raise AssistantFailed(cause="timeout") from error
         return text or await self.suggest_reply(tenant_id, conversation_id, caller)
@@ -333,9 +331,8 @@ class StaffAssistant:
     ) -> ConversationRow:
         """Return a chat that the caller and a model may read. Raises `ChatHiddenFromModels`."""
         conversation = await self.conversations.get(tenant_id, conversation_id)
-        if self.uow is not None:
-            async with self.uow(tenant_id) as uow:
-                await require_model_may_read(uow, conversation_id, is_asked=True)
+        async with self.uow(tenant_id) as uow:
+            await require_model_may_read(uow, conversation_id, is_asked=True)
         return conversation
 
     async def _chat(

@@ -24,13 +24,13 @@ class ReadinessService:
     services: Sequence[str]
     is_alive: Callable[[str], bool]
     """Checks whether a service has a recent heartbeat."""
-    sample_queues: Callable[[], Awaitable[Mapping[str, bool]]] | None = None
+    sample_queues: Callable[[], Awaitable[Mapping[str, bool]]]
     """Checks that only degrade: webhooks must still be stored while workers or broker are down."""
 
     async def checks(self) -> dict[str, Check]:
         """Return the status of each dependency. Only ``missing`` makes the gateway unready."""
         database, cache, queues = await asyncio.gather(
-            self._database(), self.cache.healthy(), self._queues()
+            self._database(), self.cache.healthy(), self.sample_queues()
         )
         statuses: dict[str, Check] = {"database": database}
         for name, is_healthy in {"cache": cache, **queues}.items():
@@ -46,9 +46,6 @@ class ReadinessService:
         while True:
             await self.checks()
             await asyncio.sleep(_WATCH_SECONDS)
-
-    async def _queues(self) -> Mapping[str, bool]:
-        return await self.sample_queues() if self.sample_queues else {}
 
     async def _database(self) -> Check:
         try:

@@ -58,8 +58,7 @@ class OrderExport:
     files: SheetFiles
     orders: OrderOverviews
     tenants: TenantQueries
-    books: OrderBooks | None = None
-    """Without it, the columns that come from the books stay empty."""
+    books: OrderBooks
 
     def export_file(
         self, tenant_id: TenantId, which: OrderFilter, form: SheetFormat
@@ -86,7 +85,7 @@ class OrderExport:
 
     async def _booked_pages(self, tenant_id: TenantId, period: Period) -> RowBatches:
         zone = (await self.tenants.get(tenant_id)).timezone
-        ids = await self.books.booked(tenant_id, period, zone) if self.books else ()
+        ids = await self.books.booked(tenant_id, period, zone)
         for start in range(0, len(ids), MAX_PAGE_SIZE):
             batch = ids[start : start + MAX_PAGE_SIZE]
             found = await self.orders.get_many(tenant_id, batch)
@@ -101,10 +100,9 @@ class OrderExport:
         period: Period | None,
     ) -> list[list[Value]]:
         rows = {each.order.id: dict(_cells(each, zone)) for each in overviews}
-        if self.books is not None:
-            figures = await self.books.figures(tenant_id, list(rows))
-            for order in (each.order for each in overviews):
-                rows[order.id] |= _booked_cells(order, figures[order.id], period, zone)
+        figures = await self.books.figures(tenant_id, list(rows))
+        for order in (each.order for each in overviews):
+            rows[order.id] |= _booked_cells(order, figures[order.id], period, zone)
         return [[row.get(name) for name in COLUMNS] for row in rows.values()]
 
 

@@ -13,6 +13,8 @@ from enum import IntEnum
 from functools import cache, lru_cache
 from typing import Final
 
+lazy from lokal import wilayah
+
 SIMILAR_SPELLING: Final = 0.88
 """The least `difflib` ratio at which one name is taken for a misspelling of another."""
 _MAX_VILLAGES_OF_RARE_NAME: Final = 3
@@ -153,8 +155,6 @@ def districts_by_name(city: Region) -> Mapping[str, Region]:
 @lru_cache(maxsize=1024)
 def children(region: Region | None) -> tuple[Region, ...]:
     """Return the regions directly inside one; for ``None``, the provinces."""
-    from lokal import wilayah  # large, and most commands do not need it
-
     found = wilayah.list_wilayah(region.code if region else None)
     return tuple(Region(each.code, each.name.replace(" Administrasi", "")) for each in found)
 
@@ -175,16 +175,12 @@ def suggest_regions(text: str, limit: int) -> list[Region]:
 @lru_cache(maxsize=1024)
 def postal_codes(region: Region) -> tuple[str, ...]:
     """Return the postal codes in a region, in order."""
-    from lokal import wilayah
-
     return tuple(wilayah.postal_codes_in(region.code))
 
 
 @lru_cache(maxsize=1024)
 def districts_with(postal_code: str) -> tuple[Region, ...]:
     """Return the districts that use a postal code."""
-    from lokal import wilayah
-
     codes = {each.rpartition(".")[0] for each in wilayah.villages_with_postal_code(postal_code)}
     return tuple(_regions()[code] for code in sorted(codes))
 

@@ -56,8 +56,7 @@ class ChatFiles:
     messages: MessageFileReader
     conversations: ConversationQueries
     speaking: ConversationService
-    channels: ChannelService | None = None
-    """Without it, a file in a format that the channel rejects fails only when it is sent."""
+    channels: ChannelService
 
     async def send(
         self,
@@ -78,8 +77,7 @@ class ChatFiles:
             Unavailable: the file could not be stored.
         """
         chat = await self.conversations.get(tenant_id, conversation_id)  # access before the file
-        if self.channels is not None:
-            check_format(data, (await self.channels.get(tenant_id, chat.channel_id)).capabilities)
+        check_format(data, (await self.channels.get(tenant_id, chat.channel_id)).capabilities)
         if image_type(data):
             try:
                 data = await asyncio.to_thread(normalize_image, data)

@@ -64,8 +64,8 @@ class Outreach:
     orders: OrderQueries
     payments: PaymentService
     now: Clock
-    payment_settings: PaymentSettingsService | None = None
-    price_lists: PriceListService | None = None
+    payment_settings: PaymentSettingsService
+    price_lists: PriceListService
 
     async def start_chat(
         self,
@@ -109,8 +109,7 @@ class Outreach:
         offered = for_sale([await self.products.get(tenant_id, product_id)])
         if not offered:
             raise ProductNotForSale
-        if self.price_lists is not None:
-            offered = await self.price_lists.priced_for(tenant_id, chat.customer_id, offered)
+        offered = await self.price_lists.priced_for(tenant_id, chat.customer_id, offered)
         [product] = offered
         language, _ = await self._language_and_timezone(tenant_id, chat)
         variants = [shown_variant(variant, language) for variant in product.variants]
@@ -143,11 +142,9 @@ class Outreach:
         if order.was_placed_with_proof:
             text = f"{order_text(order, language)}\n\n{checking_line([order], language)}"
             return await self._send(tenant_id, chat.id, text, sender)
-        found = None
         now = self.now()
-        if self.payment_settings is not None:
-            settings = await self.payment_settings.get(tenant_id)
-            found = payment_instructions(order, settings, language, timezone=timezone, now=now)
+        settings = await self.payment_settings.get(tenant_id)
+        found = payment_instructions(order, settings, language, timezone=timezone, now=now)
         if found is None:
             payment = await self.payments.start(tenant_id, order_id)
             found = how_to_pay(order, payment, language, timezone=timezone, now=now)

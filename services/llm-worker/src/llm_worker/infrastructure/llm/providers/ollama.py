@@ -6,6 +6,8 @@ longer context. ``GET /api/ps`` reports the length that each loaded model runs w
 
 from typing import Any, Final
 
+lazy from openai import APIError
+
 from llm_worker.domain.entities.llm_config import LLMConfig
 from shared.kernel.errors import Invalid
 
@@ -30,8 +32,6 @@ async def check_context_length(client: Any, config: LLMConfig) -> None:
     Raises:
         ContextTooSmall: the context is shorter than `MIN_CONTEXT_TOKENS`.
     """
-    from openai import APIError
-
     url = config.address.rstrip("/").removesuffix("/v1") + "/api/ps"
     name = str(config.model).lower()
     try:
