@@ -133,7 +133,7 @@ async def test_publishing_and_rolling_back_move_the_mark(
         assert await shown() == [(3, 3, False), (2, 2, True), (1, 1, False)]
         assert await repository.roll_back("default", MAIN) == 1
         assert await shown() == [(3, 3, False), (2, 2, False), (1, 1, True)]
-        await repository.publish("default", MAIN, 3)
+        await repository.publish("default", MAIN, version=3)
         assert await shown() == [(3, 3, True), (2, 2, False), (1, 1, False)]
         assert (await repository.get("default", MODERATION)).tenant_id == tenant
 
@@ -146,9 +146,9 @@ async def test_refused_changes_leave_the_rows_unchanged(
     before = await rows_of(test_database)
     async with agents(database, tenant) as repository:
         with pytest.raises(VersionNotFound):
-            await repository.publish("default", MAIN, 2)
+            await repository.publish("default", MAIN, version=2)
         with pytest.raises(VersionNotFound):
-            await repository.publish("default", MODERATION, 1)
+            await repository.publish("default", MODERATION, version=1)
         with pytest.raises(NoEarlierVersion):
             await repository.roll_back("default", MAIN)
         for refused in (

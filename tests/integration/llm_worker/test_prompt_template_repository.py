@@ -131,8 +131,8 @@ async def test_publishing_and_rolling_back_move_the_mark(
         assert await repository.roll_back("greeting") == 2
         assert (await repository.get("greeting")).body == "two"
         assert await repository.roll_back("greeting") == 1
-        await repository.publish("greeting", 3)
-        await repository.publish("greeting", 3)
+        await repository.publish("greeting", version=3)
+        await repository.publish("greeting", version=3)
         assert (await repository.get("greeting")).body == "three"
         assert [each.active for each in await repository.versions("greeting")] == [
             True,
@@ -149,9 +149,9 @@ async def test_refused_changes_leave_the_rows_unchanged(
     before = await rows_of(test_database)
     async with templates(database, tenant) as repository:
         with pytest.raises(VersionNotFound):
-            await repository.publish("greeting", 2)
+            await repository.publish("greeting", version=2)
         with pytest.raises(VersionNotFound):
-            await repository.publish("main-agent", 1)
+            await repository.publish("main-agent", version=1)
         with pytest.raises(VersionNotFound):
             await repository.get_version("greeting", 2)
         with pytest.raises(NoEarlierVersion):
@@ -180,7 +180,7 @@ async def test_another_tenant_finds_and_changes_nothing(
             with pytest.raises(PromptTemplateNotFound):
                 await looking("greeting")
         with pytest.raises(VersionNotFound):
-            await repository.publish("greeting", 1)
+            await repository.publish("greeting", version=1)
     assert await rows_of(test_database) == before
 
 

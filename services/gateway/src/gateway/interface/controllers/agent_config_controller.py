@@ -110,7 +110,8 @@ async def publish_agent_config(
 
     Returns 404 `version_not_found` for an unknown version.
     """
-    return _to_response(await agents.publish(tenant, name, type, body.version), response)
+    published = await agents.publish(tenant, name, type, version=body.version)
+    return _to_response(published, response)
 
 
 @router.post("/{name}/{type}/rollback", responses=errors(409))

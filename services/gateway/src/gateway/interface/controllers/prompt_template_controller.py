@@ -127,7 +127,8 @@ async def publish_prompt_template(
 
     Returns 404 `version_not_found` for an unknown version.
     """
-    return _to_response(await templates.publish(tenant, name, body.version), response)
+    published = await templates.publish(tenant, name, version=body.version)
+    return _to_response(published, response)
 
 
 @router.post("/{name}/rollback", responses=errors(409))

@@ -1,15 +1,16 @@
 """Versioning, publishing and previewing of prompt templates."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any
 
-from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from gateway.application.ports.llm_work import LLMSettingsUnitOfWork, LLMSettingsUnitOfWorkFactory
-from gateway.application.services.llm.pagination import newest_first_key, paginate_by_key
+from gateway.application.ports.llm_work import LLMSettingsUnitOfWork
+from gateway.application.services.llm.published import PublishedSettings
 from llm_worker.domain.entities.prompt_template import PromptTemplate
-from llm_worker.domain.repositories.prompt_template_repository import PromptTemplateNotFound
+from llm_worker.domain.repositories.prompt_template_repository import (
+    PromptTemplateNotFound,
+    PromptTemplateRepository,
+)
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
 
@@ -19,39 +20,14 @@ class PromptTemplateExists(Conflict):
     message = "You already have a template with this name. Update it to save a new version."
 
 
-@dataclass(frozen=True, slots=True)
-class PromptTemplates:
-    """Management of prompt templates.
+class PromptTemplates(PublishedSettings[PromptTemplate, str]):
+    """Prompt templates, by name."""
 
-    Reads prefer the tenant's published version to the platform's; writes create tenant versions. A
-    tenant id of ``None`` addresses the platform's. Methods that take a name raise
-    `PromptTemplateNotFound`.
-    """
+    def _repository(self, work: LLMSettingsUnitOfWork) -> PromptTemplateRepository:
+        return work.templates
 
-    open: LLMSettingsUnitOfWorkFactory
-
-    async def list(
-        self, tenant_id: TenantId | None, *, limit: int, cursor: str | None
-    ) -> Page[PromptTemplate]:
-        """List the published version of each template, ordered by name."""
-        async with self.open(tenant_id) as work:
-            found = await work.templates.list()
-        return paginate_by_key(found, lambda template: template.name, limit=limit, cursor=cursor)
-
-    async def get(self, tenant_id: TenantId | None, name: str) -> PromptTemplate:
-        """Return the published version."""
-        async with self.open(tenant_id) as work:
-            return await work.templates.get(name)
-
-    async def versions(
-        self, tenant_id: TenantId | None, name: str, *, limit: int, cursor: str | None
-    ) -> Page[PromptTemplate]:
-        """List the tenant's versions, newest first, or the platform's if it has none."""
-        async with self.open(tenant_id) as work:
-            found = await work.templates.versions(name)
-        return paginate_by_key(
-            found, lambda template: newest_first_key(template.version), limit=limit, cursor=cursor
-        )
+    def _sort_key(self, record: PromptTemplate) -> str:
+        return record.name
 
     async def create(
         self, tenant_id: TenantId | None, name: str, *, body: str, description: str, publish: bool
@@ -97,28 +73,6 @@ class PromptTemplates:
             saved = await work.templates.save(template, publish=publish)
             await work.commit()
         return saved
-
-    async def publish(self, tenant_id: TenantId | None, name: str, version: int) -> PromptTemplate:
-        """Publish one of the tenant's versions. Raises `VersionNotFound`."""
-        async with self.open(tenant_id) as work:
-            await work.templates.publish(name, version)
-            published = await work.templates.get(name)
-            await work.commit()
-        return published
-
-    async def roll_back(self, tenant_id: TenantId | None, name: str) -> PromptTemplate:
-        """Publish the version before the current one. Raises `NoEarlierVersion`."""
-        async with self.open(tenant_id) as work:
-            await work.templates.roll_back(name)
-            published = await work.templates.get(name)
-            await work.commit()
-        return published
-
-    async def withdraw(self, tenant_id: TenantId | None, name: str) -> None:
-        """Unpublish the tenant's version, so that the platform's applies again."""
-        async with self.open(tenant_id) as work:
-            await work.templates.withdraw(name)
-            await work.commit()
 
     async def render(
         self,
