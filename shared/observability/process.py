@@ -52,7 +52,7 @@ def settings_or_exit() -> PlatformSettings:
     try:
         return PlatformSettings.from_environment()
     except ValidationError as error:
-        sys.exit(_settings_problem(error))
+        sys.exit(settings_problem(error))
 
 
 def run_tuned[T](work: Coroutine[Any, Any, T]) -> T:
@@ -108,7 +108,8 @@ async def _guard(name: str, serve: Serve, settings: PlatformSettings, stop: asyn
     return True
 
 
-def _settings_problem(error: ValidationError) -> str:
+def settings_problem(error: ValidationError) -> str:
+    """Describe the invalid settings, without their values."""
     problems = (
         f"{'_'.join(str(part) for part in problem['loc']).upper()}: {problem['msg']}"
         for problem in error.errors(include_input=False, include_url=False)

@@ -16,6 +16,7 @@ lazy from sqlalchemy.exc import ArgumentError, SQLAlchemyError
 from ai_platform.errors import CommandFailed, root_cause
 from shared.kernel.audit_actor import ActorKind, AuditActor, Via, acting_as
 lazy from shared.kernel.errors import DomainError
+lazy from shared.observability.process import settings_problem
 lazy from shared.persistence.connect import UnusableDatabaseUrl
 lazy from shared.persistence.database import UnsafeRole
 lazy from shared.persistence.migrate import NewerSchema
@@ -89,12 +90,3 @@ def _error_message(error: Exception) -> str | None:
             return settings_problem(error)
         case _:
             return None
-
-
-def settings_problem(error: Any) -> str:
-    """Describe the invalid settings, without their values."""
-    problems = (
-        f"{'_'.join(str(part) for part in problem['loc']).upper()}: {problem['msg']}"
-        for problem in error.errors(include_input=False, include_url=False)
-    )
-    return "Settings are wrong: " + "; ".join(problems)

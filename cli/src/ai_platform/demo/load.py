@@ -82,8 +82,8 @@ class DemoLoader:
     api_keys: ApiKeyService
     staff: StaffService
     media: Path
-    knowledge: KnowledgeService | None = None
-    ai_tests: AiTestService | None = None
+    knowledge: KnowledgeService
+    ai_tests: AiTestService
 
     @classmethod
     def over(cls, database: Database, keys: KeyRing, pepper: SecretStr, media: Path) -> DemoLoader:
@@ -195,13 +195,11 @@ class DemoLoader:
     async def _terms(self, tenant_id: TenantId, shop: DemoShop) -> None:
         """Publish the catalogue, and add the made-up terms, answers and tests that it lacks."""
         await self._publish(tenant_id, shop)
-        if self.ai_tests is not None:
-            await seed_ai_tests(self.ai_tests, tenant_id, shop)
+        await seed_ai_tests(self.ai_tests, tenant_id, shop)
         service = PaymentSettingsService(self.tenants.uow)
         if (await service.get(tenant_id)).is_link_only:
             await service.save(tenant_id, payment_of(shop.name).with_transfer_codes())
-        if self.knowledge is not None:
-            await self.knowledge.seed(tenant_id, shop.faq)
+        await self.knowledge.seed(tenant_id, shop.faq)
         await seed_price_lists(self.tenants.uow, tenant_id, shop)
         with suppress(VoucherCodeTaken):
             await VoucherService(self.tenants.uow).create(tenant_id, vouchers.CODE, vouchers.TERMS)

@@ -7,7 +7,6 @@ from contextlib import suppress
 from pydantic import SecretStr, ValidationError
 from sqlalchemy.exc import SQLAlchemyError
 
-from ai_platform.commands.arguments import settings_problem
 from ai_platform.doctor import machine, models, services
 from ai_platform.doctor.components import (
     check_master_key,
@@ -28,6 +27,7 @@ from shared.persistence.connect import UnusableDatabaseUrl
 from shared.persistence.database import UnsafeRole, open_database
 from shared.standby.gate import InstallationState
 from shared.standby.watch import read_state
+lazy from shared.observability.process import settings_problem
 
 
 async def run_checks(data_dir: DataDir, host: str, port: int) -> AsyncIterator[Finding]:

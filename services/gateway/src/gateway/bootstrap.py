@@ -30,7 +30,7 @@ from gateway.seeding import Seed, seeding
 from gateway.wiring import container
 from gateway.wiring.auth import build_auth
 from gateway.wiring.commerce import build_broadcasts, build_commerce, build_knowledge
-from gateway.wiring.conversations import build_conversations, build_helpdesk
+from gateway.wiring.conversations import HelpdeskServices, build_conversations, build_helpdesk
 from gateway.wiring.jobs import build_jobs
 from gateway.wiring.resources import Resources
 from gateway.wiring.setup import build_shop_setup
@@ -100,7 +100,7 @@ async def build(
         )
 
         @lru_cache(maxsize=1000)
-        def helpdesk_for(viewer: Viewer | None) -> container.HelpdeskServices:
+        def helpdesk_for(viewer: Viewer | None) -> HelpdeskServices:
             return build_helpdesk(resources, services, viewer)
 
         core = container.CoreServices(

@@ -15,14 +15,18 @@ from commerce_agent.application.services.conversations.inbox_service import (
 )
 from commerce_agent.domain.entities.conversations.ownership import ChatIsAssisted
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
-from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInboxQueries
+from commerce_agent.infrastructure.persistence.work.kinds import KINDS
+from commerce_agent.infrastructure.persistence.work.kinds.chats import STRANGERS
+from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
 
 HOUR = 3600
 OTHER = "6281230000002@c.us"
 
 
 async def waiting(env):
-    return await SqlInboxQueries(env.work.database).needs_person(env.tenant)
+    kinds = (kind for kind in KINDS if kind.badge == "inbox")
+    counts = await SqlOpenWork(env.work.database).count(env.tenant, *kinds, STRANGERS)
+    return sum(counts.values())
 
 
 async def owner_changes(env):

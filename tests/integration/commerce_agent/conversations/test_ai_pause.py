@@ -6,8 +6,10 @@ import pytest
 
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
-from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInboxQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from commerce_agent.infrastructure.persistence.work.kinds import KINDS
+from commerce_agent.infrastructure.persistence.work.kinds.chats import STRANGERS
+from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
 from tests.support.commerce.chat import ChatEnv
 
 STAFF_CHAT = "6281230000002@c.us"
@@ -22,7 +24,9 @@ def ai(chat_env: ChatEnv) -> AiPauseService:
 
 
 async def waiting(chat_env: ChatEnv) -> int:
-    return await SqlInboxQueries(chat_env.work.database).needs_person(chat_env.tenant)
+    kinds = (kind for kind in KINDS if kind.badge == "inbox")
+    counts = await SqlOpenWork(chat_env.work.database).count(chat_env.tenant, *kinds, STRANGERS)
+    return sum(counts.values())
 
 
 async def test_a_turn_in_flight_does_not_answer_until_the_ai_is_resumed(

@@ -184,7 +184,7 @@ async def test_one_photo_for_two_orders_is_flagged_on_both(shop):
         (second.id, {first.id: first.number}),
     ]
     await shop.orders.cancel(shop.tenant_id, first.id, actor="Dewi")
-    assert (await shop.queries.counts(shop.tenant_id)).to_check == 2
+    assert len((await shop.queries.queue(shop.tenant_id, include_tests=False)).data) == 2
 
 
 async def test_a_photo_is_a_proof_once_money_is_due_and_a_transfer_is_not_shipped_unpaid(shop):

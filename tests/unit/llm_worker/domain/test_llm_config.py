@@ -8,6 +8,7 @@ import pytest
 from llm_worker.domain.entities.llm_config import InvalidLLMConfig, KeyNotAllowed, LLMConfig
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import InvalidModelName, ModelName
+from llm_worker.domain.value_objects.prices import TokenUsage
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.temperature import InvalidTemperature, Temperature
 from shared.kernel.ids import TenantId
@@ -162,11 +163,16 @@ def test_a_call_costs_what_the_price_list_says_in_billionths() -> None:
         price_in_per_million=Decimal("1.25"),
         price_out_per_million=Decimal(10),
     )
-    assert config.cost_nanos(1_000_000, 1_000_000) == 11_250_000_000
-    assert config.cost_nanos(7, 3) == 7 * 1250 + 3 * 10_000
-    assert config.cost_nanos(0, 0) == 0
-    assert replace(config, price_in_per_million=Decimal("0.000001")).cost_nanos(1, 0) == 1
-    assert OPENAI.cost_nanos(1000, 1000) == 0
+    assert config.own_prices.cost_nanos(TokenUsage(1_000_000, 1_000_000)) == 11_250_000_000
+    assert config.own_prices.cost_nanos(TokenUsage(7, 3)) == 7 * 1250 + 3 * 10_000
+    assert config.own_prices.cost_nanos(TokenUsage(0, 0)) == 0
+    assert (
+        replace(config, price_in_per_million=Decimal("0.000001")).own_prices.cost_nanos(
+            TokenUsage(1, 0)
+        )
+        == 1
+    )
+    assert OPENAI.own_prices.cost_nanos(TokenUsage(1000, 1000)) == 0
     assert (config.has_price, OPENAI.has_price) == (True, False)
     assert not replace(config, price_out_per_million=None).has_price
 

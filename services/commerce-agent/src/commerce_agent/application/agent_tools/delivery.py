@@ -259,7 +259,7 @@ class DeliveryTools:
     shipping: DeliveryService
     customer_orders: CustomerOrders
     products: ProductQueries
-    questions: QuestionService
+    questions: QuestionService | None
     price_lists: PriceListService
     destinations: DeliveryResolver
 
@@ -388,7 +388,7 @@ class DeliveryTools:
             isinstance(error, OutsideDeliveryArea)
             and context.delivery.outside is OutsideArea.ASK_STAFF
         )
-        if not is_for_staff:
+        if not (is_for_staff and self.questions):
             return problem(context, error, order)
         outcome = staff_asked(context, error, order)
         question = _STAFF_QUESTION.get(context.language, _STAFF_QUESTION["id"])

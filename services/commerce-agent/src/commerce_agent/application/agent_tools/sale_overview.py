@@ -55,7 +55,7 @@ class SaleOverview:
     products: ProductQueries
     price_lists: PriceListService
     uow: UnitOfWorkFactory
-    knowledge: KnowledgeSearch
+    knowledge: KnowledgeSearch | None
     search: CatalogueSearch
 
     async def __call__(self, context: AgentContext) -> ToolOutcome:
@@ -107,7 +107,7 @@ class SaleOverview:
         passages = context.background.knowledge
         data = {}
         # code answers a plain yes without the model
-        if context.background.has_large_knowledge and not context.agreed:
+        if self.knowledge and context.background.has_large_knowledge and not context.agreed:
             topic = _topic(context, basket)
             passages = await best_passages(
                 self.knowledge,

@@ -182,12 +182,6 @@ class ChatPart:
 class LocationFinder(Protocol):
     """Finds locations in customers' messages. The model's output is never a source."""
 
-    async def latest(
-        self, tenant_id: TenantId, conversation_id: ConversationId
-    ) -> SharedLocation | None:
-        """Return the last location that the customer sent within a day."""
-        ...
-
     async def recent(self, tenant_id: TenantId, conversation_id: ConversationId) -> list[ChatPart]:
         """Return the customer's last texts and pins within a day, the oldest first."""
         ...

@@ -1,6 +1,5 @@
 """Read models for money that staff collect themselves: proofs to check, and cash orders."""
 
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -10,7 +9,6 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payments.proof import PaymentProof, UnmatchedProof
 from commerce_agent.domain.services.payments.proof_matching import total_read
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
@@ -56,17 +54,6 @@ class UnmatchedOverview:
     customer_name: str
     also_sent_for: Mapping[OrderId, str]
     is_also_unmatched: bool
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class UnpaidCounts:
-    """The unpaid orders that wait for staff."""
-
-    to_check: int
-    cash: Mapping[FulfilmentStatus, int]
-    """Cash and COD orders."""
-    credit: Mapping[FulfilmentStatus, int] = field(default_factory=Counter)
-    """Other orders that are part-paid or collected later."""
 
 
 class PaymentCheckQueries(Protocol):

@@ -1,6 +1,7 @@
 """Tenant management: creating shops and changing their settings."""
 
-from collections.abc import Mapping
+from collections.abc import AsyncIterator, Mapping
+from contextlib import asynccontextmanager
 from dataclasses import asdict, dataclass, replace
 from datetime import date, timedelta
 from decimal import Decimal
@@ -115,8 +116,7 @@ class TenantService:
             VersionConflict: the caller has not seen the latest version.
             Invalid: a value is invalid.
         """
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
+        async with self._editing(tenant_id) as tenant:
             expect_version(tenant.version, expected_version)
             if profile_changes:
                 profile = replace(profile or tenant.profile, **profile_changes)
@@ -128,7 +128,6 @@ class TenantService:
                 profile=profile,
                 llm_config_name=llm_config_name,
             )
-            await uow.commit()
         return tenant
 
     async def selling(self, tenant_id: TenantId) -> SellingRules:
@@ -138,15 +137,13 @@ class TenantService:
 
     async def set_selling_rules(self, tenant_id: TenantId, rules: SellingRules) -> SellingRules:
         """Replace the selling rules but the low-stock limit. They also apply to open baskets."""
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
+        async with self._editing(tenant_id) as tenant:
             rules = replace(
                 rules,
                 low_stock_at=tenant.selling.low_stock_at,
                 counts_stock=tenant.selling.counts_stock,
             )
             tenant.set_selling_rules(rules, at=self.now())
-            await uow.commit()
         return rules
 
     async def service(self, tenant_id: TenantId) -> ServiceRules:
@@ -156,10 +153,8 @@ class TenantService:
 
     async def set_service_rules(self, tenant_id: TenantId, rules: ServiceRules) -> ServiceRules:
         """Replace the customer service rules."""
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
+        async with self._editing(tenant_id) as tenant:
             tenant.set_service_rules(rules, at=self.now())
-            await uow.commit()
         return rules
 
     async def set_hours(
@@ -175,50 +170,40 @@ class TenantService:
         Raises:
             BadBusinessHours, BadText: nothing is changed.
         """
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
+        async with self._editing(tenant_id) as tenant:
             away = tenant.service.away if away is None else away
             rules = replace(tenant.service, week=week, holidays=holidays, away=away)
             tenant.set_service_rules(rules, at=self.now())
             tenant.update(profile=replace(tenant.profile, hours=""), at=self.now())
-            await uow.commit()
         return tenant
 
     async def set_behaviour(self, tenant_id: TenantId, behaviour: AiBehaviour) -> Tenant:
         """Set how the AI talks and when it hands over. Raises `BadText`, `BadServiceRules`."""
         changes = {name: value for name, value in asdict(behaviour).items() if value is not None}
         returns_after = changes.pop("returns_after", None)
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
+        async with self._editing(tenant_id) as tenant:
             tenant.update(profile=replace(tenant.profile, **changes), at=self.now())
             rules = replace(tenant.service, ai_returns_after=returns_after)
             tenant.set_service_rules(rules, at=self.now())
-            await uow.commit()
         return tenant
 
     async def set_shipping(self, tenant_id: TenantId, rule: ShippingRule) -> None:
         """Replace the shipping rule and leave the other selling rules as they are."""
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
+        async with self._editing(tenant_id) as tenant:
             tenant.set_selling_rules(replace(tenant.selling, shipping=rule), at=self.now())
-
-            await uow.commit()
 
     async def set_tax(self, tenant_id: TenantId, rule: TaxRule) -> TaxRule:
         """Replace the tax and service charge. They apply from each basket's next recap."""
-        async with self.uow(tenant_id) as uow:
-            (await uow.tenants.get(tenant_id)).set_tax(rule, at=self.now())
-            await uow.commit()
+        async with self._editing(tenant_id) as tenant:
+            tenant.set_tax(rule, at=self.now())
         return rule
 
     async def set_cost_rates(
         self, tenant_id: TenantId, entered: Mapping[str, Decimal]
     ) -> CostRates:
         """Replace the shop's own rates. Raises `BadRate`."""
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
+        async with self._editing(tenant_id) as tenant:
             tenant.set_rates(CostRates(tenant.currency, entered), at=self.now())
-            await uow.commit()
         return tenant.rates
 
     async def set_storefront(
@@ -239,37 +224,34 @@ class TenantService:
         self, tenant_id: TenantId, name: str | None, *, default: bool = False
     ) -> None:
         """Choose the checking model. ``None`` means off, or the chat model if ``default``."""
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
+        async with self._editing(tenant_id) as tenant:
             tenant.set_checking_model(name, at=self.now(), default=default)
-            await uow.commit()
 
     async def switch_proposals(self, tenant_id: TenantId, *, is_on: bool) -> None:
         """Start or stop making proposals. The open ones stay."""
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
+        async with self._editing(tenant_id) as tenant:
             tenant.switch_proposals(is_on=is_on, at=self.now())
-            await uow.commit()
 
     async def switch_forgetting(self, tenant_id: TenantId, *, is_on: bool) -> None:
         """Start or stop forgetting quiet chats. Either answer ends the offer on Home."""
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
+        async with self._editing(tenant_id) as tenant:
             tenant.switch_forgetting(is_on=is_on, at=self.now())
-            await uow.commit()
 
     async def suspend(self, tenant_id: TenantId) -> Tenant:
         """Suspend a shop. Nothing is deleted."""
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
+        async with self._editing(tenant_id) as tenant:
             tenant.suspend(at=self.now())
-            await uow.commit()
         return tenant
 
     async def resume(self, tenant_id: TenantId) -> Tenant:
         """Resume a suspended shop."""
-        async with self.uow(tenant_id) as uow:
-            tenant = await uow.tenants.get(tenant_id)
+        async with self._editing(tenant_id) as tenant:
             tenant.resume(at=self.now())
-            await uow.commit()
         return tenant
+
+    @asynccontextmanager
+    async def _editing(self, tenant_id: TenantId) -> AsyncIterator[Tenant]:
+        """Yield the shop, and commit its changes unless the block raises."""
+        async with self.uow(tenant_id) as uow:
+            yield await uow.tenants.get(tenant_id)
+            await uow.commit()

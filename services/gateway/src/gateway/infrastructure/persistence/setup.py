@@ -104,7 +104,7 @@ _PROGRESS = text(
 
 
 class SqlSetup:
-    """Implements `SetupStore` and `SqlSetup`."""
+    """Implements `SetupStore`, and reads the checklist."""
 
     def __init__(self, database: Database, *, sends_email: bool = False) -> None:
         self._database = database

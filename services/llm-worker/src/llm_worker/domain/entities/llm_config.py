@@ -13,7 +13,7 @@ from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.model_options import ReasoningEffort, StructuredOutput
 from llm_worker.domain.value_objects.name import InvalidName, checked_name
 from llm_worker.domain.value_objects.preset import Preset
-from llm_worker.domain.value_objects.prices import Prices, TokenUsage
+from llm_worker.domain.value_objects.prices import Prices
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.temperature import Temperature
 from shared.kernel import limits
@@ -183,10 +183,6 @@ class LLMConfig:
     def fits(self, prompt_tokens: int) -> bool:
         """Return whether a prompt of this size fits the context window, if that is known."""
         return self.context_tokens is None or prompt_tokens <= self.context_tokens
-
-    def cost_nanos(self, tokens_in: int, tokens_out: int) -> int:
-        """Return the cost of an uncached call at `own_prices`, in billionths of a US dollar."""
-        return self.own_prices.cost_nanos(TokenUsage(tokens_in, tokens_out))
 
     def check_key_variable(self, allow: Iterable[str]) -> None:
         """Check that the operator allows ``api_key_env`` to be used as a model key.

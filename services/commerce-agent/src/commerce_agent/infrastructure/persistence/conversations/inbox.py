@@ -29,9 +29,6 @@ from commerce_agent.infrastructure.persistence.conversations.filters import (
 )
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes, participants
 from commerce_agent.infrastructure.persistence.inbound import unprocessed
-from commerce_agent.infrastructure.persistence.work.kinds import KINDS
-from commerce_agent.infrastructure.persistence.work.kinds.chats import MODEL_FAILURES, STRANGERS
-from commerce_agent.infrastructure.persistence.work.queries import SqlOpenWork
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row, to_row
@@ -49,16 +46,6 @@ class SqlInboxQueries(SqlQueries):
     def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
         super().__init__(database)
         self._visibility = visibility
-        self._work = SqlOpenWork(database, visibility)
-
-    async def needs_person(self, tenant_id: TenantId) -> int:
-        """Count the conversations that wait for staff. Test chats are left out."""
-        kinds = (kind for kind in KINDS if kind.badge == "inbox")
-        return sum((await self._work.count(tenant_id, *kinds, STRANGERS)).values())
-
-    async def model_failures(self, tenant_id: TenantId) -> int:
-        """Count those of them that wait because no model answered."""
-        return (await self._work.count(tenant_id, MODEL_FAILURES))[MODEL_FAILURES]
 
     async def counts(
         self, tenant_id: TenantId, which: ConversationFilter, member_id: UserId | None

@@ -27,12 +27,6 @@ _RECENT: Final = text(
 class SqlLocationFinder(SqlQueries):
     """SQL implementation of `LocationFinder`."""
 
-    async def latest(
-        self, tenant_id: TenantId, conversation_id: ConversationId
-    ) -> SharedLocation | None:
-        parts = await self.recent(tenant_id, conversation_id)
-        return next((each.pin for each in reversed(parts) if each.pin), None)
-
     async def recent(self, tenant_id: TenantId, conversation_id: ConversationId) -> list[ChatPart]:
         async with Transaction(self._database, tenant_id) as tx:
             rows = await tx.connection.execute(

@@ -14,7 +14,6 @@ from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.payment_checks import (
     ProofOverview,
     UnmatchedOverview,
-    UnpaidCounts,
 )
 from commerce_agent.application.tasks import MEDIA_TASK
 from commerce_agent.domain.entities.order import Order
@@ -27,20 +26,16 @@ from commerce_agent.domain.entities.payments.proof import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId
 from commerce_agent.domain.value_objects.order_status import (
-    FulfilmentStatus,
     OrderStatus,
 )
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
-from commerce_agent.infrastructure.persistence.orders.conditions import RUNS_UNPAID
 from commerce_agent.infrastructure.persistence.orders.queries import of_test_order
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.tables import payment_proofs as proofs
 from commerce_agent.infrastructure.persistence.payments.tables import unmatched_proofs as unmatched
 from commerce_agent.infrastructure.persistence.tables import customers
-from commerce_agent.infrastructure.persistence.work.kinds.money import PROOFS
-from commerce_agent.infrastructure.persistence.work.queries import count_items
 from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
@@ -192,7 +187,7 @@ class SqlUnmatchedProofStore(TenantStore):
 
 
 class SqlPaymentCheckQueries(SqlQueries):
-    """Reads the proofs and cash orders that staff check. Each call is its own transaction."""
+    """Reads the proofs that staff check. Each call is its own transaction."""
 
     async def queue(
         self,
@@ -252,23 +247,6 @@ class SqlPaymentCheckQueries(SqlQueries):
             page = await select_page(tx.connection, query, limit, cursor, id=unmatched.c.id)
             uses = await _uses(tx.connection, tenant_id, {row["digest"] for row in page.data})
         return page.map(partial(_to_unmatched_overview, uses))
-
-    async def counts(self, tenant_id: TenantId) -> UnpaidCounts:
-        """Count what waits for staff. Test orders are left out."""
-        own = (orders.c.tenant_id == tenant_id) & ~orders.c.is_test
-        stage = orders.c.fulfilment_status
-        unpaid = (
-            select(~orders.c.awaits_cash, stage, func.count())
-            .where(own, RUNS_UNPAID)
-            .group_by(text("1, 2"))
-        )
-        async with Transaction(self._database, tenant_id) as tx:
-            found = {(row[0], row[1]): row[2] for row in await tx.connection.execute(unpaid)}
-            return UnpaidCounts(
-                to_check=await count_items(tx.connection, tenant_id, PROOFS),
-                cash={each: found.get((False, each), 0) for each in FulfilmentStatus},
-                credit={each: found.get((True, each), 0) for each in FulfilmentStatus},
-            )
 
 
 class _Uses(NamedTuple):
