@@ -1,14 +1,17 @@
 """A WhatsApp message in, an answer out: what merchants are promised, over HTTP."""
 
 import asyncio
+import re
 import time
+from base64 import b64encode
 
 import pytest
 
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, LlmRequest, Say, Step
-from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.fake_waha import FakeWaha, Status
 from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES, Engine
-from tests.support.servers.stack import Shop, Stack, a_product
+from tests.support.gateway.console import signed_in, text_of
+from tests.support.servers.stack import PASSWORD, Shop, Stack, a_product
 from tests.support.waiting import until
 
 OTHER = "6281230000002@c.us"
@@ -298,3 +301,28 @@ async def _no_turn_is_left(stack: Stack, shop: Shop) -> None:
         return left == 0
 
     await until(idle)
+
+
+async def test_a_file_that_did_not_arrive_is_sent_again(stack: Stack, waha: FakeWaha) -> None:
+    shop = await stack.a_shop("ulang", waha=waha)
+    staff = await signed_in(stack.http, await stack.hire(shop.id, name="Sari"), PASSWORD)
+    await shop.receives(shop.hooks.message("minta menunya"))
+    [chat] = await until(shop.conversations)
+    url = f"/console/inbox/{chat['id']}"
+    pdf = b"%PDF-1.4\n%%EOF"
+    waha.fault("/api/sendFile", Status(400))
+    names = {"x-file-name": "menu.pdf", "x-caption": "Ini%20menunya"}
+    await stack.http.post(f"{url}/files", content=pdf, headers=staff | names)
+
+    async def offer() -> re.Match[str] | None:
+        return re.search(r'hx-post="([^"]+/again)"', await text_of(stack.http, url, staff))
+
+    await stack.http.post((await until(offer))[1], data={"text": "Ini menunya"}, headers=staff)
+
+    [sent] = await until(lambda: [each for each in waha.sent[CUSTOMER] if each.kind == "sendFile"])
+    assert sent.text == "Ini menunya"
+    assert sent.json["file"] == {
+        "mimetype": "application/pdf",
+        "filename": "menu.pdf",
+        "data": b64encode(pdf).decode(),
+    }

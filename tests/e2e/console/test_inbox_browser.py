@@ -114,6 +114,13 @@ async def test_neither_a_note_nor_half_a_shortcut_reaches_the_customer(stack, br
         await page.locator(".row.by-staff").wait_for()
         assert await page.locator(".row.by-staff .text").all_inner_texts() == ["BCA 123"]
 
+        reply = "Ada, Kak"
+        await page.route("**/suggest-reply", lambda route: route.fulfill(body=reply))
+        await page.locator("[data-assist=suggest-reply]").dispatch_event("click")
+        await expect(field).to_have_value(reply)
+        await page.locator("#assistant-undo").click()
+        await expect(field).to_have_value("")
+
         await page.get_by_label("Attach and more").click()
         await page.get_by_role("button", name="Send a product").click()
         await page.get_by_label("Search products").fill("teh")

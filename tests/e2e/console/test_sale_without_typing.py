@@ -1,21 +1,17 @@
 """An owner sells by a Status, a voice note and a photo of a bill, and types nothing."""
 
-import pytest
-from playwright.async_api import expect
+from selectolax.lexbor import LexborHTMLParser
 
 from commerce_agent.domain.value_objects.tenants.role import Role
-from tests.support.browser import looking
 from tests.support.commerce.own_number.posts import quoting
 from tests.support.commerce.voice_notes import server as server
-from tests.support.console import PHONE, page_problems
 from tests.support.fakes.fake_llm import CallTools
 from tests.support.fakes.fake_transcription import KEY, MODEL, voice_note
 from tests.support.fakes.waha_webhooks import file
+from tests.support.gateway.console import INDONESIAN, signed_in, text_of
 from tests.support.product_pages import a_photo
 from tests.support.servers.stack import LONG_LEASES, PASSWORD, Stack
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.browser
 
 STATUS = "puding mangga cup 8rb"
 ASKED = "sama risol lima ya, antar ke Jalan Mawar"
@@ -56,7 +52,7 @@ async def sell(shop, waha):
 
 
 async def test_she_sells_by_status_voice_note_and_a_photo_of_a_bill(
-    tmp_path, embedded_postgres, browser, waha, llm, server
+    tmp_path, embedded_postgres, waha, llm, server
 ):
     waha.engine = "GOWS"
     llm.rule = lambda _: CallTools(("propose", {"orders": [ORDER], "pictures": [BILL]}))
@@ -74,34 +70,25 @@ async def test_she_sells_by_status_voice_note_and_a_photo_of_a_bill(
         await sell(shop, waha)
         await db.jump(200)  # the chat goes quiet
 
-        phone = {"viewport": PHONE, "has_touch": True, "locale": "id-ID"}
-        async with looking(browser, f"{stack.base_url}/console/proposals", **phone) as (
-            page,
-            troubles,
-        ):
-            await page.locator("[name=email]").fill(email)
-            await page.locator("[name=password]").fill(PASSWORD)
-            await page.get_by_role("button", name="Masuk").first.tap()
-            card = page.locator(".proposal")
-            await card.wait_for()
-            for words in (STATUS, SPOKEN, "Tidak terbaca oleh AI"):
-                await expect(card).to_contain_text(words)
-            await expect(card.locator("img")).not_to_have_js_property("naturalWidth", 0)
-            audio = await card.locator(".from-shop audio").get_attribute("src")
-            played = await page.request.get(stack.base_url + audio)
-            assert await played.body() == voice_note(SPOKEN)
-            assert await page_problems(page) == []
+        await until(lambda: db.fetchval("SELECT count(*) FROM proposals"))
+        owner = await signed_in(stack.http, email, PASSWORD)
+        page = await text_of(stack.http, "/console/proposals", owner | INDONESIAN)
+        card = LexborHTMLParser(page).css_first(".proposal")
+        for words in (STATUS, SPOKEN, "Tidak terbaca oleh AI"):
+            assert words in card.text()
+        photo, audio = [
+            await stack.http.get(card.css_first(each).attrs["src"], headers=owner)
+            for each in ("img", ".from-shop audio")
+        ]
+        assert (photo.headers["content-type"], audio.content) == ("image/jpeg", voice_note(SPOKEN))
 
-            [proposal] = (await shop.call("GET", "/proposals"))["data"]
-            status, spoken, bill = proposal["review"]["sources"]
-            assert (status["post"], spoken["transcript"]) == (STATUS, SPOKEN)
-            assert bill["has_picture"]
-            [unread] = proposal["review"]["unread_files"]
-            assert unread["content_type"] == "document"
-
-            await card.get_by_role("button", name="Catat").tap()
-            await expect(card).to_have_count(0)
-            assert troubles == []
+        [proposal] = (await shop.call("GET", "/proposals"))["data"]
+        status, spoken, bill = proposal["review"]["sources"]
+        assert (status["post"], spoken["transcript"]) == (STATUS, SPOKEN)
+        assert bill["has_picture"]
+        [unread] = proposal["review"]["unread_files"]
+        assert unread["content_type"] == "document"
+        await shop.call("POST", f"/proposals/{proposal['id']}/accept", {})
 
         [order] = (await shop.call("GET", "/orders"))["data"]
         assert order["total"]["amount"] == 115000

@@ -1,84 +1,19 @@
-"""A staff member's day in a browser: an order paid in cash, a waiting chat, the ticket board."""
+"""A staff member's day in a browser: the ticket board, and a page that loads slowly."""
 
 import asyncio
-import re
 
 import pytest
 from playwright.async_api import expect
 
-from commerce_agent.domain.value_objects.tenants.role import Role
 from tests.support.browser import looking, without_waiting
-from tests.support.console import DESKTOP, PHONE, page_problems, sign_in
-from tests.support.servers.stack import a_product
+from tests.support.console import DESKTOP, page_problems, sign_in
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.browser
 
 
-async def say(shop, text):
-    """Write as the customer, and wait for the answer."""
-
-    async def answers():
-        chats = await shop.conversations()
-        messages = await shop.messages(chats[0]) if chats else []
-        # a yes counts only after the recap has gone out
-        return sum(each["direction"] == "out" and each["state"] == "sent" for each in messages)
-
-    async def is_answered():
-        return await answers() > before
-
-    before = await answers()
-    await shop.receives(shop.hooks.message(text))
-    await until(is_answered)
-
-
 async def press(scope, name, role="button"):
     await scope.get_by_role(role, name=name).locator("visible=true").first.click()
-
-
-async def test_an_order_and_a_waiting_chat_on_a_phone(stack, browser):
-    shop = await stack.a_shop("harian", products=(a_product("Kopi Susu", 18_000),))
-    email = await stack.hire(shop.id, name="Sari", role=Role.ADMIN)
-    url = f"{stack.base_url}/console/orders"
-    async with looking(browser, url, viewport=PHONE) as (page, errors):
-        await sign_in(page, email)
-        await page.get_by_text("No orders yet").wait_for()
-
-        for text in ("pesan 2 kopi susu", "kirim ke Jl. Dago No. 10, Bandung", "ya"):
-            await say(shop, text)
-        await page.locator("#orders .row-link").click()
-        await press(page, "Record payment")
-        dialog = page.locator("#modal")
-        await dialog.get_by_label("Amount received").fill("banyak")
-        await press(dialog, "Record payment")
-        await expect(dialog.locator(".field-error")).to_contain_text("Enter an amount")
-        assert all("422" in each for each in errors)
-        errors.clear()
-        await dialog.get_by_label("Amount received").fill("36rb")
-        await press(dialog, "Record payment")
-        await press(page, "Ship the order")
-        await dialog.get_by_label("Tracking number").fill("JNE 123")
-        await press(dialog, "Mark as shipped")
-        await press(page, "Mark as delivered")
-        await expect(page.locator(".next-step .badge").first).to_have_text("Completed")
-        assert await page_problems(page) == []
-
-        await shop.receives(shop.hooks.message("mau bicara dengan orang"))
-        await expect(page).to_have_title(re.compile(r"^\(1\) "))
-        await page.locator(".nav a[href='/console/inbox']").click()
-        await page.locator(".person").first.click()
-        await page.get_by_label("Write a message").fill("Ada yang bisa dibantu?")
-        await page.locator("#composer [type=submit]").click()
-        await page.locator(".row.by-staff", has_text="bisa dibantu").wait_for()
-        await expect(page).not_to_have_title(re.compile(r"^\("))
-        assert errors == []
-
-        await page.context.set_offline(True)
-        # Chromium's offline mode lets open requests finish, and any response hides the banner
-        await page.evaluate("window.stop()")
-        await expect(page.locator("#offline")).to_be_visible()
-        await page.context.set_offline(False)
-        await expect(page.locator("#offline")).to_be_hidden()
 
 
 async def test_tickets_move_on_the_board_by_mouse_and_keyboard(stack, browser):
@@ -124,7 +59,7 @@ async def test_tickets_move_on_the_board_by_mouse_and_keyboard(stack, browser):
         assert errors == []
 
 
-async def test_a_form_sent_before_the_scripts_have_loaded_is_not_lost(stack, browser):
+async def test_an_early_tap_is_not_lost_and_a_lost_connection_is_shown(stack, browser):
     shop = await stack.a_shop("lambat")
     email = await stack.hire(shop.id, name="Sari")
     async with looking(browser, f"{stack.base_url}/console/tickets") as (page, _):
@@ -143,3 +78,10 @@ async def test_a_form_sent_before_the_scripts_have_loaded_is_not_lost(stack, bro
             await press(page, "Change password")
         arrives.set()
         await expect(page.locator(".field-error")).to_contain_text("is wrong")
+
+        await page.context.set_offline(True)
+        # Chromium's offline mode lets open requests finish, and any response hides the banner
+        await page.evaluate("window.stop()")
+        await expect(page.locator("#offline")).to_be_visible()
+        await page.context.set_offline(False)
+        await expect(page.locator("#offline")).to_be_hidden()

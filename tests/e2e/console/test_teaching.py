@@ -5,6 +5,7 @@ import asyncio
 import pytest
 import pytest_asyncio
 from playwright.async_api import expect
+from selectolax.lexbor import LexborHTMLParser
 
 from commerce_agent.domain.value_objects.tenants.role import Role
 from tests.support.browser import looking
@@ -20,10 +21,10 @@ from tests.support.commerce.ai_tests import (
 from tests.support.console import PHONE, page_problems, sign_in
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, Say
 from tests.support.fakes.fake_llm_services import OpenAiReasoning
-from tests.support.servers.stack import LONG_LEASES, Stack
+from tests.support.gateway.console import signed_in, text_of
+from tests.support.money.owner.phone import label_of
+from tests.support.servers.stack import LONG_LEASES, PASSWORD, Stack
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.browser
 
 QUESTION = "parkirnya di mana?"
 REWORDED = "mobil bisa parkir ga kak?"
@@ -49,6 +50,7 @@ def good(request):
     return RIGHT if RIGHT in request.tool_results[0] else UNHELPFUL
 
 
+@pytest.mark.browser
 @pytest.mark.whole
 async def test_she_corrects_a_reply_and_sees_what_a_worse_model_breaks(stack, browser, llm, waha):
     llm.rule = good
@@ -112,7 +114,7 @@ async def test_she_corrects_a_reply_and_sees_what_a_worse_model_breaks(stack, br
     assert troubles == []
 
 
-async def test_one_tap_runs_her_tests_on_a_small_model_and_then_she_switches(stack, browser, llm):
+async def test_one_tap_runs_her_tests_on_a_small_model_and_then_she_switches(stack, llm):
     llm.service = OpenAiReasoning()
     llm.rule = seller
     shop = await stack.a_shop("hemat", llm=llm, products=PRODUCTS)
@@ -124,28 +126,27 @@ async def test_one_tap_runs_her_tests_on_a_small_model_and_then_she_switches(sta
     )
     await only_tests(shop, {"messages": ["Kopi Susu harganya berapa?"], "expectation": "Rp25.000"})
 
-    url = f"{stack.base_url}/console/ai"
-    async with looking(browser, url, viewport=PHONE, has_touch=True) as (page, troubles):
-        await sign_in(page, email)
-        luna = page.locator('[data-model="gpt-6-luna"]')
-        await expect(luna).to_contain_text("100 chats: about Rp6.100")
-        assert await page_problems(page) == []
-        await page.locator('[data-model="claude-haiku-5-5"]').get_by_role("button").tap()
-        await expect(page.locator("#modal").get_by_label("API key")).to_be_visible()
-        await page.locator("#modal").get_by_role("button", name="Close").tap()
-        await luna.get_by_role("button", name="Run my tests").tap()
+    owner = await signed_in(stack.http, email, PASSWORD)
 
-        await expect(page.get_by_text("1 of 1 passed")).to_be_visible(timeout=60_000)
-        await expect(page.locator("#comparison tbody tr")).to_have_text(
-            ["gpt-5.4-mini In use 1/1 Rp48.000", "gpt-6-luna 1/1 Rp6.100"]
-        )
-        assert await page_problems(page) == []
-        assert (await shop.call("GET", ""))["llm_config_name"] == "own"
+    tried = await stack.http.post(
+        "/console/ai/model/try", data={"model": "gpt-6-luna"}, headers=owner
+    )
 
-        await page.get_by_role("button", name="Save").tap()
-        await expect(page.get_by_text("Not saved yet")).to_be_hidden()
+    async def passed():
+        page = await text_of(stack.http, tried.headers["hx-redirect"], owner)
+        return "1 of 1 passed" in page and LexborHTMLParser(page)
+
+    page = await until(passed)
+    assert [label_of(row) for row in page.css("#comparison tbody tr")] == [
+        "gpt-5.4-mini In use 1/1 Rp48.000",
+        "gpt-6-luna 1/1 Rp6.100",
+    ]
+    assert (await shop.call("GET", ""))["llm_config_name"] == "own"
+
+    await stack.http.post(page.css_first("[hx-post$='/save']").attrs["hx-post"], headers=owner)
+
     name = (await shop.call("GET", ""))["llm_config_name"]
     saved = await stack.call("GET", f"/v1/llm-configs/{name}", key=shop.key)
     assert (saved["model"], saved["reasoning_effort"]) == ("gpt-6-luna", "low")
     assert {request.key for request in llm.requests} == {"sk-hers"}
-    assert (llm.refusals, troubles) == ([], [])
+    assert llm.refusals == []

@@ -1,5 +1,7 @@
 """The console on a phone whose connection is slow, loses responses, and outlasts its session."""
 
+import re
+
 import pytest
 from playwright.async_api import expect
 
@@ -111,6 +113,7 @@ async def test_replies_wait_for_the_connection_and_for_a_new_session(stack, brow
     shop, email, _ = await a_waiting_chat(stack, "putus")
     async with looking(browser, f"{stack.base_url}/console", **TOUCH) as (page, _):
         await sign_in(page, email)
+        await expect(page).to_have_title(re.compile(r"^\(1\) "))
         await page.locator(".person").click()
         signal = await weak_signal(page, latency_ms=0, kbit=20_000)
         signal.drops_all = True
@@ -135,6 +138,9 @@ async def test_replies_wait_for_the_connection_and_for_a_new_session(stack, brow
             await dialog.get_by_label("Password").fill("salah")
             await press(dialog, "Show")
             await expect(dialog.get_by_label("Password")).to_have_attribute("type", "text")
+            await page.route("**/console/login", lambda route: route.fulfill(status=502), times=1)
+            await sign_in(dialog, email)
+            await expect(dialog).to_contain_text("No connection.")
             await sign_in(dialog, email, "salah")
             await expect(dialog).to_contain_text("Wrong e-mail or password.")
             await sign_in(dialog, email)
@@ -147,47 +153,6 @@ async def test_replies_wait_for_the_connection_and_for_a_new_session(stack, brow
     assert sent == ["satu", "dua", "dua", "tiga!"]
 
 
-async def test_a_reply_does_not_overtake_one_that_another_tab_has_left(stack, browser):
-    shop, email, _ = await a_waiting_chat(stack, "urut")
-    async with looking(browser, f"{stack.base_url}/console", service_workers="block") as (page, _):
-        await sign_in(page, email)
-        await page.locator(".person").click()
-        # the outbox's timer would otherwise send the first reply by itself, and hide a wrong order
-        await page.add_init_script("window.setInterval = () => 0")
-        await page.reload()
-
-        other_tab = await page.context.new_page()
-        await other_tab.goto(page.url)
-        await other_tab.route("**/messages", lambda route: route.abort())
-        with without_waiting():
-            await other_tab.get_by_label("Write a message").fill("satu")
-            await press(other_tab, "Send")
-        await expect(page.locator("#pending .text")).to_have_text(["satu"])
-        await other_tab.close()
-
-        await page.get_by_label("Write a message").fill("dua")
-        await press(page, "Send")
-        await expect(page.locator(".row.by-staff").last).to_contain_text("dua")
-
-    sent = [send["body"] for send in await staff_sends(stack, shop)]
-    assert sent == ["satu", "dua"]
-
-
-async def test_a_control_that_saves_itself_does_so_when_the_connection_returns(stack, browser):
-    shop = await stack.a_shop("simpan")
-    email = await stack.hire(shop.id, name="Sari")
-    async with looking(browser, f"{stack.base_url}/console/account", **TOUCH) as (page, _):
-        await sign_in(page, email)
-        await page.context.set_offline(True)
-        with without_waiting():
-            await page.locator("[name=language]").select_option("id")
-            await expect(page.locator("#toast button")).to_have_text("Try again")
-            await page.locator(".nav a[href='/console/inbox']").click()
-            await press(page, "Keep editing")
-            await page.context.set_offline(False)
-        await expect(page.locator("html")).to_have_attribute("lang", "id")
-
-
 async def start_expense(page):
     await press(page, "Add an expense")
     await page.locator("#modal").get_by_label("Amount").fill("20.000")
@@ -197,28 +162,6 @@ async def start_expense(page):
 async def expense_count(stack, shop):
     query = "SELECT count(*) FROM expenses WHERE tenant_id = $1"
     return await stack.database.fetchval(query, shop.id)
-
-
-async def test_a_form_is_not_saved_in_the_shop_of_another_tab(stack, browser):
-    shops = [await stack.a_shop(slug) for slug in ("satu", "dua")]
-    member = {"email": "sari@example.com", "name": "Sari", "password": PASSWORD, "role": "admin"}
-    for shop in shops:
-        await shop.call("POST", "/members", member)
-    login = f"{stack.base_url}/console/login?shop="
-    async with (
-        looking(browser, login + shops[0].slug) as (page, _),
-        looking(browser, login + shops[1].slug) as (other, _),
-    ):
-        for each in (page, other):
-            await sign_in(each, member["email"])
-        await page.goto(stack.base_url + CASH_BOOK)
-        await start_expense(page)
-        await page.context.add_cookies(await other.context.cookies())
-        await press(page.locator("#modal"), "Save")
-        await expect(page.locator("#modal .form-error")).to_contain_text("Reload the page")
-        await expect(page.locator("#modal").get_by_label("Amount")).to_have_value("20.000")
-
-    assert [await expense_count(stack, shop) for shop in shops] == [0, 0]
 
 
 async def test_a_new_action_does_not_get_the_key_of_a_lost_one(stack, browser):

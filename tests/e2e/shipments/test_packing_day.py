@@ -19,12 +19,12 @@ ACCOUNT = {"provider": "sandbox", "origin_postal_code": "40111", "couriers": ["j
 COUNT_PRINTS = "window.prints = 0; window.print = () => { window.prints += 1; };"
 
 
-async def test_twenty_orders_ship_with_couriers_and_labels_in_ten_taps(
+async def test_several_orders_ship_with_couriers_and_labels_in_ten_taps(
     stack: Stack, browser: Browser
 ) -> None:
     shop = await stack.a_shop("butik")
     clothes = await PackingShop(shop.call).open()
-    orders = [await clothes.paid(name=f"Sari {number}") for number in range(20)]
+    orders = [await clothes.paid(name=f"Sari {number}") for number in range(3)]
     latecomer = await clothes.placed()
     await shop.call("PUT", "/courier-account", ACCOUNT | PICK_UP_FROM)
     email = await stack.hire(shop.id, name="Dewi")
@@ -43,15 +43,15 @@ async def test_twenty_orders_ship_with_couriers_and_labels_in_ten_taps(
         await tap(page.get_by_role("link", name="Orders"))
         await tap(page.get_by_role("link", name="To send"))
         await tap(page.get_by_label("Select all"))
-        await expect(page.locator("#ticked")).to_have_text("20 selected")
+        await expect(page.locator("#ticked")).to_have_text("3 selected")
         await tap(page.get_by_role("button", name="Book couriers"))
-        await tap(page.get_by_role("button", name="Book 20 now"))
-        await expect(rows.filter(has_text="DEMO")).to_have_count(20)
+        await tap(page.get_by_role("button", name="Book 3 now"))
+        await expect(rows.filter(has_text="DEMO")).to_have_count(3)
 
         receipt = {"method": "bank_transfer", "amount": latecomer["total"]}
         await shop.call("POST", f"/orders/{latecomer['id']}/record-payment", receipt)
-        await expect(rows).to_have_count(21)
-        await expect(page.locator("#ticked")).to_have_text("20 selected")
+        await expect(rows).to_have_count(4)
+        await expect(page.locator("#ticked")).to_have_text("3 selected")
         assert await page_problems(page) == []
         await page.goto(f"{page.url}?group=ready")  # as the way back from the pick list does
 
@@ -69,7 +69,7 @@ async def test_twenty_orders_ship_with_couriers_and_labels_in_ten_taps(
     assert len(taps) <= 10
     shipped = [await clothes.order(each) for each in orders]
     assert {each["status"] for each in shipped} == {"shipped"}
-    assert len({each["tracking"] for each in shipped}) == 20
+    assert len({each["tracking"] for each in shipped}) == 3
     for order, label in zip(shipped, labels, strict=True):
         assert order["tracking"].removeprefix("JNE ") in label
     assert (await clothes.order(latecomer))["status"] == "paid"

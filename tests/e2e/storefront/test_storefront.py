@@ -21,8 +21,10 @@ from tests.support.waiting import until
 
 
 @pytest.mark.browser
-async def test_a_visitor_orders_the_chosen_variant(stack: Stack, browser: Browser) -> None:
-    shop = await stack.a_shop("butik", products=(a_dress(),))
+async def test_a_visitor_orders_a_variant_and_a_fraction_with_a_double_option(
+    stack: Stack, browser: Browser
+) -> None:
+    shop = await stack.a_shop("butik", products=(a_dress(), a_fish()))
     await shop.call("PUT", "/storefront", {"enabled": True})
     url = f"{stack.base_url}/shop/{shop.slug}"
     async with looking(browser, url, viewport={"width": 360, "height": 740}) as (page, troubles):
@@ -38,21 +40,7 @@ async def test_a_visitor_orders_the_chosen_variant(stack: Stack, browser: Browse
         await page.get_by_role("button", name="Tambah").click()
         await expect(page.locator("#count")).to_have_text("2")
         assert "2 x Gamis Aisyah, Sage / M" in await order_message(page)
-        await order_in_simulator(page)
-
-        answer = page.locator(".row.in", has_text="Rp370.000")
-        await expect(answer).to_contain_text("Sage / M")
-        assert troubles == []
-
-
-@pytest.mark.browser
-async def test_a_visitor_orders_a_fraction_with_a_double_option(
-    stack: Stack, browser: Browser
-) -> None:
-    shop = await stack.a_shop("ikan", products=(a_fish(),))
-    await shop.call("PUT", "/storefront", {"enabled": True})
-    url = f"{stack.base_url}/shop/{shop.slug}"
-    async with looking(browser, url, viewport={"width": 360, "height": 740}) as (page, troubles):
+        await page.goto(url)
         await page.get_by_role("link", name="Nila").click()
         await page.get_by_role("radio", name="Kiloan").check()
         await expect(page.locator("#price")).to_have_text("Rp40.000/kg")
@@ -62,14 +50,12 @@ async def test_a_visitor_orders_a_fraction_with_a_double_option(
         assert await accessibility_violations(page) == []
         await page.get_by_role("button", name="Tambah ke keranjang").click()
 
-        await page.get_by_role("button", name="Tambah", exact=True).click()
-        await expect(page.locator(".total")).to_contain_text("Rp28.000")
-        await expect(page.locator("#count")).to_have_text("1")
-        await order_in_simulator(page)
+        await expect(page.locator(".total")).to_contain_text("Rp388.000")
 
-        answer = page.locator(".row.in", has_text="Rp28.000")
-        await expect(answer).to_contain_text("0,5 kg")
-        await expect(answer).to_contain_text("Kuning ×2 (+Rp8.000")
+        await order_in_simulator(page)
+        answer = page.locator(".row.in", has_text="Rp388.000")
+        for words in ("Sage / M", "0,25 kg", "Kuning ×2 (+Rp8.000"):
+            await expect(answer).to_contain_text(words)
         assert troubles == []
 
 

@@ -24,6 +24,15 @@ async def console_member(database, shop, role="owner", **options):
     return member, {"cookie": f"session={token}", "x-form-token": form_token}
 
 
+async def signed_in(http, email, password):
+    """Sign in on the login page, and return the same headers as `console_member`."""
+    response = await http.post("/console/login", data={"email": email, "password": password})
+    headers = {"cookie": f"session={response.cookies['session']}"}
+    http.cookies.clear()
+    page = await text_of(http, "/console/account", headers)
+    return headers | {"x-form-token": re.search(r'"x-form-token": "(\w+)"', page)[1]}
+
+
 @pytest_asyncio.fixture(loop_scope="session")
 async def owner(gateway_db, shop):
     return (await console_member(gateway_db, shop))[1]

@@ -1,12 +1,10 @@
 """A voided sale that was typed comes back as the form that made it."""
 
 import pytest
-from playwright.async_api import expect
+from selectolax.lexbor import LexborHTMLParser
 
 from shared.kernel.ids import new_id
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
-from tests.support.gateway.served import served
+from tests.support.money.owner.phone import values_of
 
 SALES = {
     "cash": {"paid_now": "cash", "note": "tanpa plastik"},
@@ -16,7 +14,7 @@ SALES = {
 
 
 @pytest.mark.parametrize("kind", SALES)
-async def test_two_taps_void_a_sale_and_one_more_enters_it_again(erring, gateway_db, kind):
+async def test_a_voided_sale_is_entered_again_from_its_form(erring, kind):
     item = erring.work._items["GAMIS-M"]
     form = {"order_id": new_id(), "product": item["product_id"], "variant": item["variant_id"]}
     form |= {"quantity": "2", "customer": erring.customer} | SALES[kind]
@@ -24,20 +22,11 @@ async def test_two_taps_void_a_sale_and_one_more_enters_it_again(erring, gateway
     columns = "total, paid, fulfilment_status, collect_later, note"
     [entered] = await erring.stored("orders", columns)
 
-    async with open_browser() as browser, served(gateway_db) as address:
-        context = await browser.new_context(viewport=PHONE, service_workers="block")
-        session = erring.owner["cookie"].partition("=")[2]
-        await context.add_cookies([{"name": "session", "value": session, "url": address}])
-        page = await context.new_page()
-        await page.goto(f"{address}/console/orders/{form['order_id']}")
-        await page.get_by_role("button", name="More actions").click()
-        await page.get_by_role("button", name="Entered by mistake").click()
-        await expect(page.get_by_text("is out of your books. Correct it")).to_be_visible()
-        await page.locator("#order-form [type=submit]:visible").click()
-        await page.goto(f"{address}/console/activity")
-        await expect(page.get_by_text("Undid: Sale entered")).to_be_visible()
-        assert await page_problems(page) == []
+    voided = await erring.post(f"/activity/orders/{form['order_id']}/void")
+    page = LexborHTMLParser(await erring.page(voided.headers["hx-redirect"]))
+    again = await erring.post("/orders/new", **values_of(page.css_first("#order-form")))
 
+    assert again.is_success, again.text
     assert (await erring.stored("orders", columns))[1:] == [entered]
 
 

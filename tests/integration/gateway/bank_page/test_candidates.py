@@ -6,16 +6,13 @@ from uuid import UUID
 
 import pytest
 import pytest_asyncio
-from playwright.async_api import expect
 
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.persistence.database import open_database
 from tests.support.bank.codes import fixed_codes as fixed_codes
-from tests.support.bank.page import PAGE, QRIS_SETTLEMENT, days_ago
+from tests.support.bank.page import QRIS_SETTLEMENT, days_ago
 from tests.support.bank.page import bank as bank
-from tests.support.browser import open_browser
 from tests.support.commerce.payments.settings import send_proof
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.console import text_of
 from tests.support.gateway.corrections import rupiah
@@ -23,7 +20,6 @@ from tests.support.gateway.orders import SELLING
 from tests.support.gateway.packing import ADDRESS
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.payments import ACCOUNT
-from tests.support.gateway.served import served
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -446,30 +442,3 @@ async def test_a_late_transfer_opens_the_orders_form_only_while_the_goods_are_go
     await bank.must("POST", f"/orders/{other['id']}/cancel", {})
     await bank.accepts(line)
     assert await bank.state(order) == ("paid", total(order), 0)
-
-
-@pytest.mark.browser
-async def test_a_choice_and_a_correction_on_a_phone(coded, gateway_db, owner):
-    sari, rina = [await coded.placed(name=name) for name in ("Sari", "Rina")]
-    approved = await next_order(coded, sari)
-    await coded.record(approved, total(approved))
-    await coded.reports(212_000, "TRSF E-BANKING JOKO")
-    for amount in (112_000, -100_000, 1_000_000):
-        await coded.reports(amount)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(url + PAGE)
-
-        await page.get_by_role("button", name="Same as").click()
-        await expect(page.locator("#toast")).to_contain_text("now has the bank's amount")
-        await page.get_by_role("button", name="Choose what it is").click()
-        await expect(page.locator("#modal .bank-candidate")).to_have_count(2)
-        assert await page_problems(page) == []
-        await page.get_by_role("button", name=f"Pays {rina['number']}").click()
-        await expect(page.locator("#modal")).to_be_hidden()
-
-    assert await coded.state(rina) == ("paid", 112_000, 0)
-    assert await coded.holds("bank") == 324_000

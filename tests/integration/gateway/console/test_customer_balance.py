@@ -4,13 +4,9 @@ import html
 import re
 
 import pytest
-from playwright.async_api import expect
 
 from tests.support import rows
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import console_member, copied, text_of
-from tests.support.gateway.served import served
 from tests.support.gateway.shirt_shop import shirts as shirts
 
 ACCOUNT = {"bank": "BCA", "number": "1234567890", "holder": "Rina"}
@@ -148,60 +144,3 @@ async def test_a_member_who_may_not_manage_orders_sees_no_debts(shirts, gateway_
     assert "Owed to you" not in await text_of(shirts.http, page_of(shirts), headers)
     for url in (f"{page_of(shirts)}/balance", "/console/payments?tab=owed", "/console/price-lists"):
         assert (await shirts.http.get(url, headers=headers)).status_code == 403
-
-
-@pytest.mark.browser
-async def test_a_statement_a_count_and_a_term_on_a_phone(shirts, owner, gateway_db, shop):
-    await on_credit(shirts, M=5)
-    chat = await rows.a_conversation(
-        gateway_db, shop.id, shop.channel_id, shirts.customer, address=ADDRESS
-    )
-    await rows.an_inbound(gateway_db, chat, body="syarat reseller?")
-    reply = {"kind": "staff", "state": "sent", "native_id": "3EBOWN", "queued": False}
-    await rows.a_send(gateway_db, chat, body="Reseller dapat diskon 10%", **reply)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en", has_touch=True)
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        dialog = page.locator("#modal")
-
-        async def press(scope, name):
-            await scope.get_by_role("button", name=name, exact=True).first.click()
-
-        await page.goto(url + page_of(shirts))
-        await expect(page.locator(".stat").nth(1)).to_contain_text("not handed overRp500.000")
-        await press(page, "Send statement")
-        assert await page_problems(page) == []
-        await press(dialog, "Send")
-        await expect(page.locator(".row.out").last).to_contain_text("Total tagihan: Rp500.000")
-
-        await press(page, "Save answer")
-        await press(dialog, "Save")
-        await expect(dialog).to_contain_text("Not saved yet")
-        assert await page_problems(page) == []
-        await dialog.get_by_label("Answer").fill("Reseller dapat diskon 15%")
-        await press(dialog, "Save as knowledge")
-        await expect(dialog).to_contain_text("Saved as knowledge.")
-        await expect(dialog).to_contain_text("diskon 15%")
-        await press(dialog, "Close")
-
-        await press(page.locator(".row.by-staff"), "Quote this message")
-        await page.get_by_label("Write a message").fill("Maaf, 15%")
-        await press(page, "Send")
-        await expect(page.locator(".row.by-staff .quoted")).to_have_text(
-            "Reseller dapat diskon 10%"
-        )
-
-        await page.goto(f"{url}/console/products")
-        await press(page, "Stock 35")
-        await expect(dialog).to_contain_text("5 held for orders, 15 for sale")
-        assert await page_problems(page) == []
-        await dialog.get_by_label("Stock of Kemeja M").fill("22")
-        await press(dialog, "Save")
-        await press(page, "Stock 37")
-        assert await shirts.stock("M") == (22, 5)
-        await press(dialog, "Mark sold out")
-        await expect(page.get_by_role("button", name="Stock 20")).to_be_visible()
-
-    assert await shirts.stock("M") == (5, 5)

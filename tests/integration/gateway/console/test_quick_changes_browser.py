@@ -20,7 +20,6 @@ from tests.support.console import PHONE
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.served import served
 from tests.support.product_pages import a_photo
-from tests.support.storefront import a_dress
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.browser
@@ -29,7 +28,6 @@ FIRST_SEED, LAST_SEED = map(int, os.environ.get("TAP_SEEDS", "1-1").split("-"))
 GOODS = ("Bakso", "Cireng", "Dimsum", "Risol")
 COLUMNS = ("open", "in_progress", "pending")
 MAY_LEAVE = "dispatchEvent(new Event('beforeunload', {cancelable: true}))"
-LIVE_EVENT = "document.dispatchEvent(new CustomEvent('live:changed', {detail: {}}))"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -110,11 +108,6 @@ async def tickets(http, orders_api):
     return (await http.get("/v1/crm/tickets", headers=orders_api.key)).json()["data"]
 
 
-async def move_all(page):
-    for _ in "ABC":
-        await page.get_by_role("region", name="Open").locator("[data-move]").first.click()
-
-
 async def open_chat(page, gateway_db, shop, orders_api):
     chat = await rows.a_conversation(gateway_db, shop.id, shop.channel_id, orders_api.customer)
     await rows.an_inbound(gateway_db, chat)
@@ -131,12 +124,25 @@ async def replies(gateway_db, shop):
     return [each["body"] for each in await gateway_db.fetch(query, shop.id)]
 
 
-async def test_quick_taps_on_the_order_form_are_all_in_the_order(page, orders_api, goods):
-    await page.goto(f"/console/orders/new?customer={orders_api.customer}")
+async def test_an_order_is_placed_with_all_quick_taps_or_not_at_all(page, orders_api, goods):
+    await page.goto("/console/orders/new")
     async with held_changes(page):
         for name in (*GOODS, "Risol"):
             await tile(page, name).tap()
-    await expect(page.locator("#order-lines li")).to_have_count(4)
+        await tap_at_once(button(page, "Choose a customer"))
+        await tap_at_once(page.get_by_role("button", name="Sari"))
+    await expect(page.locator("h1")).to_have_text("New order for Sari")
+    await expect(page.locator("#order-lines li")).to_have_count(len(GOODS))
+
+    refusal = {"content_type": "application/problem+json", "json": {"detail": "It is gone."}}
+    preview = re.compile("/preview")
+    await page.route(preview, lambda route: route.fulfill(status=404, **refusal))
+    async with held_changes(page):
+        await tile(page, "Cireng").tap()
+        await button(page, "Place the order").tap()
+    await expect(page.locator("#order-form .form-error")).to_have_text("It is gone.")
+    assert (await orders_api.must("GET", "/orders"))["data"] == []
+    await page.unroute(preview)
 
     # The first removal replaces and renumbers the other rows.
     async with held_changes(page):
@@ -147,45 +153,6 @@ async def test_quick_taps_on_the_order_form_are_all_in_the_order(page, orders_ap
         await button(page, "Place the order").tap()
 
     assert await placed_lines(page, orders_api) == {"Bakso": 1, "Dimsum": 7, "Risol": 2}
-
-
-async def test_quick_taps_on_the_correction_form_are_all_saved(page, orders_api, goods):
-    order = await orders_api.confirmed()
-    await page.goto(f"/console/orders/{order['id']}/correct")
-
-    async with held_changes(page):
-        for name in GOODS:
-            await tile(page, name).tap()
-        await button(page, "Save the changes").tap()
-
-    assert await placed_lines(page, orders_api) == {"AR-250": 2} | dict.fromkeys(GOODS, 1)
-
-
-async def test_an_order_is_not_placed_without_a_tap_that_was_refused(page, orders_api, goods):
-    await page.goto(f"/console/orders/new?customer={orders_api.customer}")
-    await tile(page, "Bakso").tap()
-    refusal = {"content_type": "application/problem+json", "json": {"detail": "It is gone."}}
-    await page.route(re.compile("/preview"), lambda route: route.fulfill(status=404, **refusal))
-
-    async with held_changes(page):
-        await tile(page, "Cireng").tap()
-        await button(page, "Place the order").tap()
-
-    await expect(page.locator("#order-form .form-error")).to_have_text("It is gone.")
-    assert (await orders_api.must("GET", "/orders"))["data"] == []
-
-
-async def test_a_customer_chosen_after_quick_taps_gets_them_all(page, orders_api, goods):
-    await page.goto("/console/orders/new")
-
-    async with held_changes(page):
-        for name in GOODS:
-            await tile(page, name).tap()
-        await tap_at_once(button(page, "Choose a customer"))
-        await tap_at_once(page.get_by_role("button", name="Sari"))
-
-    await expect(page.locator("h1")).to_have_text("New order for Sari")
-    await expect(page.locator("#order-lines li")).to_have_count(len(GOODS))
 
 
 async def test_photos_chosen_offline_are_all_added_and_a_refusal_stays(page, orders_api):
@@ -202,105 +169,6 @@ async def test_photos_chosen_offline_are_all_added_and_a_refusal_stays(page, ord
     await expect(page.locator("#refused")).to_contain_text("A change was not saved")
     await button(page, "Discard").tap()
     await expect(page.locator("#refused")).to_be_empty()
-
-
-async def test_the_stock_shown_follows_while_an_odd_price_is_declined(page, orders_api):
-    dress = await orders_api.must("POST", "/products", a_dress())
-    await page.goto(f"/console/products/{dress['id']}")
-    row = page.locator(".variant", has_text="Navy / M")
-    await row.get_by_role("button", name="Rp185.000").tap()
-    price = page.get_by_label("Price of Gamis Aisyah Navy / M")
-    await expect(price).to_be_focused()
-    await price.fill("1.000")
-    await price.press("Enter")
-    await button(page, "Go back").tap()
-
-    await orders_api.must("POST", f"/products/{dress['id']}/sold-out")
-    await page.evaluate(LIVE_EVENT)
-
-    await expect(row).to_contain_text("Sold out")
-    await expect(row).to_contain_text("Rp185.000")
-    await expect(price).to_have_value("1.000")
-
-
-async def test_sign_in_stays_open_while_a_reply_waits_for_it(page, gateway_db, shop, orders_api):
-    await open_chat(page, gateway_db, shop, orders_api)
-    cookies = await page.context.cookies()
-    address = page.url
-    email = page.locator("#sign-in [name=email]")
-    with without_waiting():
-        await page.get_by_label("Write a message").fill("Stok ada")
-        await page.context.clear_cookies()
-        await page.locator("#composer").evaluate("(form) => form.requestSubmit()")
-        await email.fill("sari@example.com")
-        async with page.expect_response(lambda response: response.status == 401):
-            await page.evaluate("void htmx.ajax('GET', '/console/status', {swap: 'none'})")
-        await page.locator("#sign-in [name=password]").fill("salah")
-        await page.locator("#sign-in [type=submit]").tap()
-        await expect(page.locator("#sign-in")).to_contain_text("Wrong e-mail or password.")
-    assert page.url == address
-
-    await page.context.add_cookies(cookies)
-    await page.reload()
-    await expect(page.locator(".row.by-staff")).to_have_count(1)
-    assert await replies(gateway_db, shop) == ["Stok ada"]
-
-
-async def test_sign_in_can_be_repeated_after_an_error_page(page, gateway_db, shop, orders_api):
-    async def fail(route):
-        await route.fulfill(status=502, body="Bad Gateway")
-
-    await open_chat(page, gateway_db, shop, orders_api)
-    dialog = page.locator("#sign-in")
-    with without_waiting():
-        await page.get_by_label("Write a message").fill("Stok ada")
-        await page.context.clear_cookies()
-        await page.locator("#composer").evaluate("(form) => form.requestSubmit()")
-        await dialog.locator("[name=email]").fill("sari@example.com")
-        await dialog.locator("[name=password]").fill("salah")
-
-        await page.route("**/console/login", fail, times=1)
-        await dialog.locator("[type=submit]").tap()
-        await expect(dialog).to_contain_text("No connection.")
-
-        await dialog.locator("[type=submit]").tap()
-        await expect(dialog).to_contain_text("Wrong e-mail or password.")
-
-
-async def test_quick_ticks_on_a_checklist_are_all_saved(page, http, orders_api):
-    ticket = {"subject": "Retur"}
-    made = (await http.post("/v1/crm/tickets", json=ticket, headers=orders_api.key)).json()
-    steps = {"checklist": [{"text": "Foto"}, {"text": "Ganti"}]}
-    await http.patch(f"/v1/crm/tickets/{made['id']}", json=steps, headers=orders_api.key)
-    await page.goto(f"/console/tickets/{made['id']}")
-
-    async with held_changes(page):
-        await page.get_by_label("Foto").check()
-        await page.get_by_label("Ganti").check()
-        await page.get_by_label("Add a step").fill("Kirim")
-
-    [saved] = await tickets(http, orders_api)
-    assert [step["done"] for step in saved["checklist"]] == [True, True]
-    await expect(page.get_by_label("Add a step")).to_have_value("Kirim")
-
-
-async def test_leaving_asks_until_quick_moves_are_all_saved(page, http, orders_api):
-    await open_board(page, http, orders_api)
-    async with held_changes(page):
-        await move_all(page)
-        assert not await page.evaluate(MAY_LEAVE)
-
-    assert await page.evaluate(MAY_LEAVE)
-    assert [each["status"] for each in await tickets(http, orders_api)] == ["in_progress"] * 3
-
-
-async def test_moves_made_offline_are_saved_on_reconnecting(page, http, orders_api):
-    await open_board(page, http, orders_api)
-    await page.context.set_offline(True)
-    await move_all(page)
-    await page.context.set_offline(False)
-
-    await expect(page.get_by_role("heading", name="In progress 3")).to_be_visible()
 
 
 async def test_the_event_stream_passes_from_tab_to_tab(page):

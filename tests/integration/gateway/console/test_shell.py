@@ -1,5 +1,6 @@
 """The shell of the console: navigation, languages, error pages and forms."""
 
+import re
 from uuid import UUID
 
 import pytest
@@ -7,8 +8,8 @@ import pytest
 from shared.kernel.ids import new_id
 from shared.waha.errors import rejection_reason
 from tests.support import rows
-from tests.support.gateway.app import a_channel, is_problem
-from tests.support.gateway.console import BROWSER, INDONESIAN, field_errors
+from tests.support.gateway.app import a_channel, a_shop, is_problem
+from tests.support.gateway.console import BROWSER, INDONESIAN, console_member, field_errors, text_of
 from tests.support.gateway.staff import PASSWORD, add_member
 
 
@@ -107,3 +108,32 @@ async def test_signing_in_returns_to_the_page_that_was_asked_for(
     signed_in = await http.post("/console/login", data={"email": email, "password": PASSWORD})
     http.cookies.clear()
     assert signed_in.headers["location"] == opened
+
+
+async def test_a_wrong_password_is_told_and_signing_out_ends_the_session(http, gateway_db, shop):
+    form = {"email": (await add_member(http, gateway_db, shop))["email"], "password": PASSWORD}
+    refused = await http.post("/console/login", data=form | {"password": "not this one"})
+    assert "Wrong e-mail or password." in refused.text
+
+    signed_in = await http.post("/console/login", data=form)
+    http.cookies.clear()
+    cookie, *flags = signed_in.headers.get_list("set-cookie")[0].split("; ")
+    assert {"httponly", "samesite=lax"} <= {flag.lower() for flag in flags}
+
+    page = await text_of(http, "/console/inbox", {"cookie": cookie})
+    headers = {"cookie": cookie, "x-form-token": re.search(r'"x-form-token": "(\w+)"', page)[1]}
+    await http.post("/console/logout", headers=headers)
+    after = await http.get("/console/inbox", headers=headers)
+    http.cookies.clear()
+    assert after.headers["location"] == "/console/login"
+
+
+async def test_a_form_is_not_saved_in_the_shop_of_another_tab(http, gateway_db, owner):
+    _, other = await console_member(gateway_db, await a_shop(gateway_db))
+    form = {"phone": "0812-0000-1002", "name": "Budi", "text": "Halo Kak"}
+
+    headers = owner | {"cookie": other["cookie"]}
+    refused = await http.post("/console/inbox/new", data=form, headers=headers)
+
+    assert (refused.status_code, refused.json()["code"]) == (403, "foreign_form")
+    assert not await gateway_db.fetch("SELECT FROM customers WHERE phone = '+6281200001002'")

@@ -9,12 +9,11 @@ from playwright.async_api import expect
 from shared.kernel.clock import utc_now
 from tests.support import rows
 from tests.support.browser import open_browser
-from tests.support.console import DESKTOP, PHONE, page_problems
+from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.served import served
 from tests.support.images import a_phone_photo, is_clean_photo
-from tests.support.product_pages import a_photo
 
 pytestmark = pytest.mark.browser
 
@@ -118,7 +117,9 @@ async def test_messages_get_most_of_what_the_keyboard_leaves(page, gateway_db, s
     await check(430, top=300)
 
 
-async def test_the_menus_work_and_a_reply_ends_the_hand_over_banner(page, gateway_db, shop):
+async def test_a_note_a_reply_and_a_large_photo_are_sent_from_the_chat(
+    page, gateway_db, shop, tmp_path
+):
     chat = await a_chat(gateway_db, shop)
     await page.goto("/console/inbox?view=all&with=notes")
     await page.locator(".person").click()
@@ -141,6 +142,18 @@ async def test_the_menus_work_and_a_reply_ends_the_hand_over_banner(page, gatewa
     await expect(page.locator("#handover")).to_have_count(0)
     await rows.an_inbound(gateway_db, chat)
     assert 'id="handover"' not in await (await page.request.get(f"/console/inbox/{chat.id}")).text()
+
+    photo = tmp_path / "foto.jpg"
+    photo.write_bytes(a_phone_photo(size=(4000, 3000)).ljust(17_000_000, b"\0"))
+    await page.locator("#picked").set_input_files(photo)
+    await page.locator("#composer .send").click()
+
+    await expect(page.locator("#files li")).to_have_count(0)
+    await expect(page.locator("#toast")).to_have_text("Mengunggah… 100%")
+    await expect(page.locator("#toast")).to_be_hidden()
+    image = page.locator(".row.by-staff img")
+    await expect(image).to_have_js_property("naturalHeight", 1600)
+    assert is_clean_photo(await (await page.request.get(await image.get_attribute("src"))).body())
 
     await field.fill("Draf ini tersimpan")
     await press(page, "Menu chat")
@@ -203,7 +216,7 @@ async def test_leaving_a_changed_form_asks_first(page, orders_api):
     assert asked == ["beforeunload"]
 
 
-async def test_back_closes_a_sheet_and_then_leaves(page):
+async def test_back_and_a_double_tap_close_a_dialog_and_do_nothing_else(page):
     await page.goto("/console/home")
     await page.goto("/console/price-lists")
     sheet = page.locator("dialog[open]:not(#confirm)")
@@ -224,8 +237,6 @@ async def test_back_closes_a_sheet_and_then_leaves(page):
     await go_back(page)
     await page.wait_for_url("**/home")
 
-
-async def test_a_double_tap_on_a_confirmation_presses_nothing_under_it(page):
     await page.goto("/console/inbox")
     await press(page, "Jeda AI")
     await expect(page.locator("#confirm")).to_be_visible()
@@ -247,67 +258,6 @@ async def test_a_double_tap_on_a_confirmation_presses_nothing_under_it(page):
     assert page.url.endswith("/inbox")
     await tap(1)
     await page.wait_for_url(lambda url: not url.endswith("/inbox"))
-
-
-async def test_order_lines_have_photos_and_pages_fit_a_narrow_phone(
-    page, gateway_db, shop, orders_api
-):
-    await gateway_db.execute(
-        "UPDATE products SET images = jsonb_build_array('kopi.jpg') WHERE tenant_id = $1", shop.id
-    )
-    await page.route("**/media/kopi.jpg", lambda route: route.fulfill(body=a_photo("navy")))
-    order = await orders_api.confirmed()
-    chat = await rows.a_conversation(gateway_db, shop.id, shop.channel_id, orders_api.customer)
-    await gateway_db.execute(FAILED_CLOUD_NUMBER, shop.channel_id)
-    await page.set_viewport_size({"width": 360, "height": 740})
-    for url in ("/console/settings/whatsapp-templates", "/console/orders"):
-        await page.goto(url)
-        assert await page.evaluate("document.documentElement.scrollWidth") == 360
-    for tab in await page.locator(".tabs a").all():
-        await expect(tab).to_be_in_viewport(ratio=1)
-    await page.goto(f"/console/orders/{order['id']}")
-    await expect(page.locator(".lines img")).to_have_js_property("naturalWidth", 300)
-    await page.goto(f"/console/inbox/{chat.id}")
-    await page.locator(".chat-title").click()
-    await expect(page.locator("#panel .order-line img")).to_be_in_viewport()
-    await page.set_viewport_size(DESKTOP)
-    await expect(page.get_by_role("button", name="Ambil alih")).to_be_visible()
-
-
-async def test_a_large_chat_photo_is_made_small_and_shows_its_progress(page, gateway_db, shop):
-    chat = await a_chat(gateway_db, shop)
-    await page.goto(f"/console/inbox/{chat.id}")
-    photo = a_phone_photo(size=(4000, 3000)).ljust(17_000_000, b"\0")
-    await page.locator("#picked").set_input_files(
-        {"name": "foto.jpg", "mimeType": "image/jpeg", "buffer": photo}
-    )
-
-    await page.locator("#composer .send").click()
-
-    await expect(page.locator("#files li")).to_have_count(0)
-    await expect(page.locator("#toast")).to_have_text("Mengunggah… 100%")
-    await expect(page.locator("#toast")).to_be_hidden()
-    image = page.locator(".row.by-staff img")
-    await expect(image).to_have_js_property("naturalHeight", 1600)
-    assert is_clean_photo(await (await page.request.get(await image.get_attribute("src"))).body())
-
-
-async def test_the_guide_shows_the_numbers_of_its_steps(page):
-    await page.goto("/console/guide/produk")
-    await expect(page.locator(".guide ol").first).to_have_css("list-style-type", "decimal")
-
-
-async def test_a_refused_address_does_not_keep_the_fee_of_the_one_before(page, http, owner):
-    zone = {"name": "Dekat", "places": "Jabodetabek", "fee": "10rb", "included_grams": "1000"}
-    await http.post("/console/settings/delivery/zone", data=zone, headers=owner)
-    await page.goto("/console/settings/shipping")
-    await page.get_by_text("Coba sebuah alamat").click()
-    form = page.locator("form:has(#trial)")
-    for address, answer in (("Bekasi", "Rp10.000"), ("Jayapura", "di luar area")):
-        await form.get_by_label("Alamat pengiriman").fill(address)
-        await press(page, "Cek ongkir")
-        await expect(form).to_contain_text(answer)
-    await expect(page.locator("#trial")).to_be_empty()
 
 
 async def test_official_regions_are_offered_while_a_zone_is_typed(page):

@@ -3,14 +3,10 @@
 from uuid import UUID
 
 import pytest
-from playwright.async_api import expect
 
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import HOSTILE
 from tests.support.gateway.corrections import charges, lines, rupiah
 from tests.support.gateway.packing import ADDRESS
-from tests.support.gateway.served import served
 
 M = "GAMIS-M"
 EMBROIDERY = {"name": "Bordir nama Siti", "unit_price": rupiah(25_000), "quantity": 2}
@@ -162,33 +158,3 @@ async def test_the_console_shows_its_name_as_text_and_a_request_for_more(http, c
     page, form = [(await http.get(each, headers=agent)).text for each in (url, f"{url}/correct")]
 
     assert ("3 × " in page, "Rp75.000" in form, HOSTILE in page + form) == (True, True, False)
-
-
-@pytest.mark.browser
-async def test_one_is_entered_and_corrected_on_a_phone(gateway_db, clothes, agent):
-    customer = await a_customer(clothes)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en")
-        cookie = {"name": "session", "value": agent["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-
-        async def enter(row, name, price, total):
-            await page.get_by_role("button", name="Other item", exact=True).click()
-            await page.locator(f"#item-name-{row}").fill(name)
-            await page.locator(f"#item-price-{row}").fill(price)
-            await page.keyboard.press("Tab")
-            await expect(page.locator("#order-total")).to_contain_text(total)
-            assert await page_problems(page) == []
-
-        await page.goto(f"{url}/console/orders/new?customer={customer}")
-        await enter(0, "Hampers Lebaran", "350rb", "Rp350.000")
-        await page.get_by_role("button", name="Place the order").click()
-        await page.wait_for_url(lambda address: "/new" not in address)
-        await page.goto(f"{page.url}/correct")
-        await enter(1, "Bungkus kado", "10.000", "Rp360.000")
-        await page.get_by_role("button", name="Save the changes").click()
-        await page.wait_for_url(lambda address: "/correct" not in address)
-
-    [order] = (await clothes.must("GET", "/orders"))["data"]
-    assert lines(order) == [("", 1, 350_000), ("", 1, 10_000)]

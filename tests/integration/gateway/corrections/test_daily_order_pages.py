@@ -4,17 +4,13 @@ import re
 from uuid import UUID
 
 import pytest
-from playwright.async_api import expect
 from sqlalchemy import event
 from sqlalchemy.engine import Engine
 
 from shared.persistence.database import open_database
 from shared.persistence.unit_of_work import Transaction
-from tests.support.browser import open_browser
 from tests.support.commerce.payments.settings import send_proof
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import HOSTILE, text_of
-from tests.support.gateway.served import served
 
 pytestmark = pytest.mark.private_database
 
@@ -143,77 +139,3 @@ async def test_payments_opens_on_the_proofs_and_hides_what_is_unused(http, cloth
     assert f"{order['id']}/approve-proof" in await text_of(http, "/console/payments", owner)
     refreshed = await text_of(http, "/console/payments?tab=open", owner | {"x-region": "payments"})
     assert ("shared-payment" in refreshed, "approve-proof" in refreshed) == (True, True)
-
-
-@pytest.mark.browser
-async def test_a_proof_is_found_and_approved_in_part_on_a_phone(gateway_db, clothes, owner):
-    await clothes.placed(method="cod")
-    await with_proof(clothes)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        rows = page.locator("#order-rows tbody tr")
-        dialog = page.locator("#modal")
-
-        await page.goto(url + ORDERS)
-        assert (await rows.first.bounding_box())["y"] < PHONE["height"] / 3
-        await page.get_by_role("button", name="Filter").click()
-        await page.get_by_label("Cash and COD").check()
-        await expect(page.locator("#active-filters")).to_contain_text("Cash and COD")
-        await expect(rows).to_have_count(1)
-        assert await page_problems(page) == []
-        await page.keyboard.press("Escape")
-        await page.get_by_role("link", name="Show all orders").click()
-        await page.get_by_role("link", name="Unpaid").click()
-        await rows.locator(".row-link").click()
-
-        await expect(page.locator(".next-step .proof-file")).to_be_in_viewport(ratio=1)
-        await expect(page.locator("main .primary")).to_be_in_viewport(ratio=1)
-        await page.get_by_role("button", name="The money has arrived").click()
-        await expect(dialog.get_by_label("The customer pays it later")).to_be_hidden()
-        await dialog.get_by_label("Amount that arrived").fill("10rb")
-        await dialog.get_by_role("button", name="Record the money").click()
-        await dialog.get_by_label("The customer pays it later").check()
-        await dialog.get_by_role("button", name="Record the money").click()
-        await expect(page.locator(".next-step")).to_contain_text("Part-paid")
-        await context.close()
-
-
-@pytest.mark.browser
-async def test_orders_are_a_table_on_a_laptop_and_blocks_on_a_phone(gateway_db, clothes, owner):
-    sent = await clothes.placed(method="cod")
-    await clothes.must("POST", f"/orders/{sent['id']}/ship", {"tracking": "JNE 0123456789"})
-    for units in range(1, 11):
-        await clothes.placed(("GAMIS-L", units % 3 + 1), method="cod", name="Siti Rahmawati")
-    busy = await clothes.paid(amount=50_000)
-    await clothes.asks(busy, cancels=True)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport={"width": 1366, "height": 768}, locale="en")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        rows = page.locator("#order-rows tbody tr")
-        heading = page.locator("th", has_text="Total")
-        right_edges = "cells => cells.map((cell) => Math.round(cell.getBoundingClientRect().right))"
-
-        await page.goto(url + ORDERS)
-        await expect(rows.nth(11)).to_be_in_viewport(ratio=1)
-        await expect(heading).to_be_visible()
-        assert len(set(await rows.locator(".money").evaluate_all(right_edges))) == 1
-        badges = await rows.first.locator(".badge").all_inner_texts()
-        assert badges == ["Asks to cancel", "Part-paid"]
-        await expect(rows.first).to_contain_text("Rp50.000 still due")
-        assert await page_problems(page) == []
-
-        await page.set_viewport_size(PHONE)
-        await expect(heading).to_be_hidden()
-        await expect(rows.nth(3).locator(".money")).to_be_in_viewport(ratio=1)
-        await rows.last.locator(".row-link").click()
-        for name in ("Track the parcel", "Correct the tracking number", "Shipping label"):
-            await expect(page.locator("#parcel-actions").get_by_text(name)).to_be_visible()
-        await page.get_by_role("button", name="Billing").click()
-        await page.get_by_role("button", name="Record payment").click()
-        await expect(page.locator("#modal").get_by_label("Amount received")).to_be_visible()
-        await context.close()

@@ -6,19 +6,15 @@ from uuid import UUID
 
 import pytest
 import pytest_asyncio
-from playwright.async_api import expect
 
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.bank.codes import fixed_codes as fixed_codes
 from tests.support.bank.page import BankingShop
-from tests.support.browser import open_browser
 from tests.support.commerce.payments.settings import send_proof
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.corrections import charges, rupiah
 from tests.support.gateway.orders import SELLING
 from tests.support.gateway.packing import ADDRESS
 from tests.support.gateway.payments import ACCOUNT
-from tests.support.gateway.served import served
 from tests.support.money.questions import as_answered
 
 EGGS = "TELUR"
@@ -439,30 +435,3 @@ async def test_a_proof_of_an_earlier_total_goes_to_its_order(grocer):
     form = {"method": "bank_transfer", "amount": "24.000"}
     await grocer.takes_default(order, "approve-proof", form)
     assert await grocer.state(order) == ("paid", 24_000, 0)
-
-
-@pytest.mark.browser
-async def test_the_offer_is_declined_and_taken_on_a_phone(gateway_db, grocer, owner):
-    order = await grocer.paid((EGGS, KILO))
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="id")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(f"{url}/console/orders/{order['id']}/correct")
-        summary = page.locator("#order-total")
-        offer = page.get_by_label("Total tetap Rp24.000")
-
-        await page.locator("[name=quantity]").fill("1,02")
-        await page.keyboard.press("Tab")
-        await offer.uncheck()
-        await expect(summary).to_contain_text("perlu membayar Rp480")
-        await offer.check()
-        await expect(summary).to_contain_text("Pembulatan")
-        await expect(summary).not_to_contain_text("perlu membayar")
-        assert await page_problems(page) == []
-        await page.get_by_role("button", name="Simpan perubahan").click()
-        await page.wait_for_url(f"{url}/console/orders/{order['id']}")
-        await context.close()
-
-    assert charges(await grocer.order(order)) == {"rounding": -480}

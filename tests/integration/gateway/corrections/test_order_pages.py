@@ -4,24 +4,15 @@ import re
 from uuid import UUID
 
 import pytest
-from playwright.async_api import expect
 
 from tests.support import rows
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.app import a_member
 from tests.support.gateway.console import HOSTILE, console_member, opened_dialogs, text_of
-from tests.support.gateway.served import served
 from tests.support.gateway.surplus import surplus_gets_a_ticket
 
 LINK = re.compile(
     r'(?:href|hx-get)="(/console/(?:orders|customers|returns|tickets|payments|packing)[^"#]*)"'
 )
-LIVE_UPDATE_WITH_AN_ENDLESS_PAUSE = """() => {
-    const startTimer = setTimeout;
-    window.setTimeout = (run, ms, ...rest) => (ms >= 500 ? 0 : startTimer(run, ms, ...rest));
-    document.dispatchEvent(new CustomEvent("live:changed", { detail: {} }));
-}"""
 
 
 async def test_the_page_leads_from_a_wish_to_cancel_to_the_refund(http, clothes, owner, agent):
@@ -53,29 +44,6 @@ async def test_a_delivered_order_no_longer_waits_for_its_hand_over(http, clothes
     page = await text_of(http, f"/console{path}", owner)
     assert "in cash at hand-over" not in page
     assert ("The courier collected" if method == "cod" else "The customer has the items") in page
-
-
-@pytest.mark.browser
-async def test_a_rare_action_is_in_the_menu_and_its_result_shows_at_once(
-    gateway_db, clothes, owner
-):
-    order = await clothes.placed(method="cod")
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(f"{url}/console/orders/{order['id']}")
-        await expect(page.locator(".next-step .primary")).to_have_text("Ship the order")
-        await page.evaluate(LIVE_UPDATE_WITH_AN_ENDLESS_PAUSE)
-
-        await page.get_by_role("button", name="More actions").click()
-        assert await page_problems(page) == []
-        await page.get_by_role("button", name="Cancel the order").click()
-        await page.locator("#modal").get_by_role("button", name="Cancel the order").click()
-
-        assert await page.locator(".next-step .badge").all_inner_texts() == ["Cancelled"]
-        await context.close()
 
 
 async def test_nothing_holds_the_id_of_a_hidden_chat(http, clothes, gateway_db, shop, owner):

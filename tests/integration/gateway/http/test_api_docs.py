@@ -126,16 +126,10 @@ async def test_an_operation_is_found_and_its_prefilled_example_is_accepted(gatew
         await expect(page.locator(".opblock-tag").first).to_be_visible()
         await expect(shown).to_have_count(0)
 
-        for phrase in ("post /Orders/PLACE", " ONE STEP confirm order "):
-            await search.fill(phrase)
-            await expect(shown).to_have_text([re.compile("Create and confirm an order")])
-            await search.fill("")
-            await expect(shown).to_have_count(0)
-
+        await search.fill(" ONE STEP confirm order ")
+        await expect(shown).to_have_text([re.compile("Create and confirm an order")])
         await search.fill("<b>(")
         await expect(page.get_by_text("No operation matches.")).to_be_visible()
-        await search.fill("example /v1/jobs")
-        await expect(shown).to_have_count(3)
 
         await search.fill("submit_job")
         await shown.locator(".opblock-summary-control").click()

@@ -6,19 +6,15 @@ import re
 from html import unescape
 
 import pytest
-from playwright.async_api import expect
 
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.app import a_key, is_problem
 from tests.support.gateway.console import INDONESIAN, field_errors, opened_dialogs, text_of
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.refunds import store as store
-from tests.support.gateway.served import served
 from tests.support.gateway.work import lines_of
 
 BCA = "BCA 1234567890"
@@ -485,25 +481,3 @@ async def test_a_line_of_recorded_parcels_is_linked_to_them(http, store, owner, 
     assert len((await store.must("GET", f"/bank-lines/{line}"))["links"]) == 2
     assert await statuses(store, *orders) == [PAID, PAID, UNPAID, UNPAID]
     assert await balances(store) == {BCA: 217_280, "JNE": 224_000}
-
-
-@pytest.mark.browser
-async def test_she_records_a_parcels_money_on_her_phone(store, gateway_db, owner):
-    order = await delivered(store)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-
-        await page.goto(f"{url}/console/orders/{order['id']}")
-        await page.get_by_role("button", name="Record payment").first.click()
-        await page.get_by_label("Amount received").fill("108.640")
-        assert await page_problems(page) == []
-        await page.get_by_role("button", name="Record the payout").click()
-        await expect(page.get_by_text("Did the courier keep Rp3.360?")).to_be_visible()
-        await page.get_by_role("button", name="Yes, save").click()
-        await expect(page.locator("#toast")).to_contain_text("Parcels paid: 1")
-        await context.close()
-
-    assert await balances(store) == {BCA: 108_640}

@@ -3,11 +3,9 @@
 import asyncio
 
 import pytest
-from playwright.async_api import expect
 
 from shared.kernel.ids import new_id
-from tests.support.console import page_problems
-from tests.support.counter import NEW, phone_of, tap
+from tests.support.counter import NEW
 from tests.support.gateway.console import console_member
 from tests.support.gateway.payments import ACCOUNT
 
@@ -121,26 +119,3 @@ async def test_a_program_exchanges_an_item_at_once(stall, sell, paid_now, due):
     replacement = await stall.order({"id": made["replacement_id"]})
     assert replacement["fulfilment_status"] == "delivered"
     assert (replacement["amount_due"]["amount"], await stall.news()) == (due, [])
-
-
-@pytest.mark.browser
-async def test_a_return_takes_three_taps_from_its_order(gateway_db, stall, owner, sell):
-    sale = await sell("cash")
-    async with phone_of(gateway_db, owner) as page:
-        await page.goto(f"/console/orders/{sale['id']}")
-
-        await tap(
-            page.get_by_role("button", name="Tindakan lain"),
-            page.get_by_role("button", name="Retur atau tukar barang"),
-        )
-        await expect(page.locator("#return-amounts dd.sum")).to_have_text("Rp100.000")
-        assert await page_problems(page) == []
-        await tap(page.get_by_role("button", name="Selesaikan retur"))
-
-        await expect(page.locator("#modal")).to_be_hidden()
-
-        await expect(page.locator("main")).to_contain_text("1 × Gamis M")
-        for name in ("Tindakan lain", "Retur atau tukar barang", "Catat permintaannya saja"):
-            await page.get_by_role("button", name=name).click()
-        await expect(page.locator('#modal [hx-post="/console/returns/new"]')).to_be_visible()
-    assert [made["status"] for made in await returns_of(stall)] == ["completed"]

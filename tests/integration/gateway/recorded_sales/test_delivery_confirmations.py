@@ -5,7 +5,6 @@ from datetime import timedelta
 from uuid import UUID
 
 import pytest
-from playwright.async_api import expect
 from sqlalchemy import select
 
 from commerce_agent.application.services.orders.items import OrderItem
@@ -17,12 +16,9 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import of_kind
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from shared.kernel.clock import utc_now
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.packing import ADDRESS
-from tests.support.gateway.served import served
 from tests.support.gateway.work import lines_of
 
 PAGE = "/console/proposals"
@@ -314,28 +310,3 @@ async def test_a_sale_at_the_counter_keeps_its_kind_when_loaded(stall, is_tab):
 
     assert loaded.kind is placed.kind
     assert loaded.expires_at is None
-
-
-@pytest.mark.browser
-async def test_her_untick_outlasts_a_refresh_on_a_phone(stall, owner, tmp_path):
-    gone = await stall.pay(await past_sale(stall))
-    kept = await past_sale(stall)
-    await stall.reads_hand_over(gone)
-    async with open_browser() as browser, served(stall.db, media_dir=tmp_path) as url:
-        context = await browser.new_context(viewport=PHONE, locale="id", service_workers="block")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(url + PAGE)
-        assert not await page_problems(page)
-        await page.locator(f"[name=ticked][value='{kept['id']}']").uncheck()
-
-        await past_sale(stall, delivery=pick_up(utc_now() - 3 * DAY))
-        await page.evaluate("document.dispatchEvent(new CustomEvent('live:changed', {detail: {}}))")
-        await expect(page.locator("[name=ticked]")).to_have_count(3)
-        await page.get_by_role("button", name="Tandai sudah diterima").click()
-
-        await expect(page.locator("[name=ticked]")).to_have_count(0)
-        await expect(page.locator("[name=ticked_again]")).not_to_be_checked()
-
-    assert await stages(stall, gone, kept) == ["delivered", "unfulfilled"]

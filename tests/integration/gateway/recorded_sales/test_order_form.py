@@ -7,7 +7,6 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 import pytest
-from playwright.async_api import expect
 
 from commerce_agent.domain.entities.proposals.content import ProposedLine
 from commerce_agent.domain.services.catalogue.option_choice import OptionRequest
@@ -18,12 +17,9 @@ from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 from tests.support import rows
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import console_member, field_errors, text_of
 from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.packing import ADDRESS
-from tests.support.gateway.served import served
 
 NEW = "/console/orders/new"
 PARCEL = Delivery(method=DeliveryMethod.SHIPPING, address=ADDRESS)
@@ -251,28 +247,3 @@ async def test_paid_and_handed_over_keeps_the_fee_and_ends_the_proof(stall, owne
     query = "SELECT paid_at FROM payments WHERE order_id = $1"
     assert await stall.db.fetchval(query, order["id"]) == then
     assert await stall.news() == []
-
-
-@pytest.mark.browser
-async def test_she_edits_a_price_on_her_phone_and_switches_messages_on(stall, owner):
-    deal = DealTerms(shipping_fee=rp(5_000))
-    sale = stall.sale(stall.dress(2, 90_000), delivery=PARCEL, deal=deal, stated_total=rp(175_000))
-    proposal = await stall.propose(sale)
-    async with open_browser() as browser, served(stall.db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en", has_touch=True)
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(f"{url}{NEW}?proposal={proposal}")
-
-        await page.get_by_label("Agreed price for one").fill("85.000")
-        await page.keyboard.press("Tab")
-        await expect(page.locator("#order-sum")).to_contain_text("Rp175.000")
-        assert await page_problems(page) == []
-        await page.get_by_role("button", name="Place the order").click()
-        await page.get_by_label("Send the customer messages").check()
-        await expect(page.get_by_text("From now on")).to_be_visible()
-
-    await stall.pay(await stall.order({"id": proposal}))
-    (receipt,) = await stall.news()
-    assert "Rp175.000" in receipt

@@ -6,16 +6,12 @@ from types import SimpleNamespace
 from urllib.parse import unquote
 
 import pytest
-from playwright.async_api import expect
 
 from gateway.application.services.llm.configs import LLMConfigs
 from llm_worker.application.probe import ProbeOutcome
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.app import a_key
 from tests.support.gateway.console import field_errors, text_of
 from tests.support.gateway.console import owner as owner
-from tests.support.gateway.served import served
 
 
 @pytest.fixture
@@ -158,24 +154,6 @@ async def test_the_switch_is_offered_and_a_new_key_keeps_its_position(ai, model)
     assert "This model can read photos" in await ai.page()
 
     await model.switch(data={"sees_images": "true"})
-    assert await model.sees() is True
-
-
-@pytest.mark.browser
-async def test_one_tap_switches_images_on(model, owner, gateway_db, tmp_path):
-    await model.connect("claude-haiku-4-5", reads=True)
-    await model.switch()
-    async with open_browser() as browser, served(gateway_db, media_dir=tmp_path) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(f"{url}/console/ai")
-        assert await page_problems(page) == []
-
-        await page.get_by_label("The AI sees customers' photos").click()
-
-        await expect(page.get_by_text("This model can read photos")).to_have_count(0)
     assert await model.sees() is True
 
 

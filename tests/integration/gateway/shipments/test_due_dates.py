@@ -6,18 +6,14 @@ from zoneinfo import ZoneInfo
 
 import pytest
 import pytest_asyncio
-from playwright.async_api import expect
 
 from commerce_agent.application.services.shipments import packing
 from shared.kernel.clock import utc_now
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import HOSTILE, text_of
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.packing import clothes as clothes
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.packing import refund
-from tests.support.gateway.served import served
 
 ZONE = ZoneInfo("Asia/Jakarta")
 PACKING = "/console/packing"
@@ -168,29 +164,3 @@ async def test_items_are_summed_by_day_variant_and_options(
 
     monkeypatch.setattr(packing, "_MAX_SUMMED_ORDERS", 4)
     assert "Only the first 4 orders" in await text_of(http, f"{PACKING}/items", owner)
-
-
-@pytest.mark.browser
-async def test_the_list_fits_a_phone_and_prints_one_day(
-    gateway_db, owner, clothes, order_cake, tmp_path
-):
-    await make_overdue(gateway_db, await clothes.paid(("GAMIS-L", 2)))
-    await clothes.paid()
-    await order_cake(in_days(3), note="Selamat ulang tahun, Bima")
-    await order_cake(in_days(3, 14), 2, "Keju")
-    async with open_browser() as browser, served(gateway_db, media_dir=tmp_path) as url:
-        context = await browser.new_context(viewport=PHONE, locale="id", service_workers="block")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(f"{url}{PACKING}")
-        await page.get_by_role("link", name="Per hari").click()
-        days = page.locator(".packing-day")
-        await expect(days).to_have_count(3)
-        assert not await page_problems(page)
-
-        await page.get_by_label("Tanggal kirim atau ambil").fill(str(in_days(3).date()))
-        await expect(days).to_have_count(1)
-        await page.emulate_media(media="print")
-        await expect(days).to_contain_text("2 × Rasa: Keju")
-        await expect(page.get_by_label("Tanggal kirim atau ambil")).to_be_hidden()

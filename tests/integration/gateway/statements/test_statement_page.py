@@ -1,18 +1,17 @@
 """The console's page for statements."""
 
 import re
+from functools import partial
 
 import pytest
-from playwright.async_api import expect
+from selectolax.lexbor import LexborHTMLParser
 
 from tests.support.bank import pdf_statements as pdfs
 from tests.support.bank import statements as files
 from tests.support.bank.statements import NUMBER, movement
-from tests.support.browser import open_browser
 from tests.support.commerce.documents import a_pdf
-from tests.support.console import PHONE
 from tests.support.gateway.console import HOSTILE, INDONESIAN
-from tests.support.gateway.served import served
+from tests.support.money.owner.phone import values_of
 
 PAGE = "/console/payments/bank/statement"
 
@@ -85,93 +84,68 @@ async def test_a_program_explains_the_words_of_a_type_column(http, api):
     assert await amounts(api) == [-52_500, -7_500, 90_000]
 
 
-@pytest.fixture
-async def page(gateway_db, api, owner):
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(
-            viewport=PHONE, locale="en", base_url=url, service_workers="block"
+class StatementPage:
+    """Sends one file again and again, with the fields of the last response, as the page does."""
+
+    def __init__(self, http, headers, content):
+        self.post = partial(
+            http.post, f"{PAGE}/upload", files={"file": ("mutasi", content)}, headers=headers
         )
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(PAGE)
-        yield page
-        await context.close()
+        self.fields = {}
+        self.typed = {}
+
+    async def send(self, **entered):
+        self.typed |= entered
+        response = await self.post(data=self.fields | self.typed)
+        if response.is_success:
+            self.fields = values_of(LexborHTMLParser(response.text))
+        return response.text
 
 
-async def check(page, content):
-    file = {"name": "mutasi", "mimeType": "application/octet-stream", "buffer": content}
-    await page.locator("[name=file]").set_input_files(file)
-    await press(page, "Check the file")
+async def test_a_locked_pdf_is_imported_with_its_password(http, api, owner):
+    page = StatementPage(http, owner, a_pdf(*pdfs.bca(), password="17081945"))
 
+    assert "This password does not open the file." in await page.send(password="salah")
+    assert "BUNGA" in await page.send(password="17081945")
+    await page.send(save="true")
 
-async def press(page, name):
-    await page.get_by_role("button", name=name, exact=True).click()
-
-
-@pytest.mark.browser
-async def test_a_locked_pdf_is_imported_on_a_phone(page, api):
-    await check(page, a_pdf(*pdfs.bca(), password="17081945"))
-    await page.get_by_label("Password of the file").fill("salah")
-    await press(page, "Check the file")
-    await expect(page.get_by_text("This password does not open the file.")).to_be_visible()
-
-    await page.get_by_label("Password of the file").fill("17081945")
-    await press(page, "Check the file")
-    await expect(page.get_by_role("cell", name="BUNGA")).to_be_visible()
-    assert await page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]
-    await press(page, "Import")
-
-    await expect(page.get_by_text("The import has finished.")).to_be_visible()
-    assert await count_lines(api) == 6
-    await page.get_by_role("link", name="Choose another file").click()
-    await expect(page.get_by_role("button", name="Check the file")).to_be_visible()
-
-
-@pytest.mark.browser
-async def test_another_banks_columns_and_account_are_chosen_on_a_phone(page, api):
-    await check(page, files.other_bank().encode())
-    for column, field in {"Hari": "date", "Narasi": "text", "Nilai": "amount"}.items():
-        await page.get_by_label(column).select_option(field)
-    await press(page, "Check again")
-    await expect(page.get_by_text("Choose the account.")).to_be_visible()
-
-    await page.locator("[name=account]").select_option(NUMBER)
-    await press(page, "Check again")
-    await expect(page.get_by_text("The file has no balances")).to_be_visible()
-    await press(page, "Import")
-
-    await expect(page.get_by_text("The import has finished.")).to_be_visible()
     assert await count_lines(api) == 6
 
 
-@pytest.mark.browser
+async def test_another_banks_columns_and_account_are_chosen(http, api, owner):
+    page = StatementPage(http, owner, files.other_bank().encode())
+    await page.send()
+    place = page.fields["columns"].index
+    meanings = {"Hari": "date", "Narasi": "text", "Nilai": "amount"}
+    columns = {f"column-{place(name)}": meaning for name, meaning in meanings.items()}
+
+    assert "Choose the account." in await page.send(**columns)
+    assert "The file has no balances" in await page.send(account=NUMBER)
+    await page.send(save="true")
+
+    assert await count_lines(api) == 6
+
+
 @pytest.mark.parametrize(
     ("text", "meanings"),
     [
-        (wallet(), {"Kirim Uang": "Money out", "Terima Uang": "Money in"}),
-        (wallet(has_balances=True), {"Kirim Uang": "Money out", "Terima Uang": "Money in"}),
-        (wallet("Uang Masuk"), {"Kirim Uang": "Money out"}),
+        (wallet(), {"Kirim Uang": "out", "Terima Uang": "in"}),
+        (wallet(has_balances=True), {"Kirim Uang": "out", "Terima Uang": "in"}),
+        (wallet("Uang Masuk"), {"Kirim Uang": "out"}),
     ],
     ids=["no word is known", "with balances", "one word is known"],
 )
-async def test_the_words_of_a_type_column_are_asked_on_a_phone(page, api, text, meanings):
-    await page.locator("[name=account]").select_option(NUMBER)
-    await check(page, text.encode())
-    await expect(page.get_by_text("What do the words in the column “Tipe” mean?")).to_be_visible()
-    await expect(page.get_by_role("button", name="Import")).to_have_count(0)
-    await expect(page.get_by_role("radio", name="Money in")).to_have_count(len(meanings))
+async def test_the_words_of_a_type_column_are_asked(http, api, owner, text, meanings):
+    page = StatementPage(http, owner, text.encode())
+    assert 'name="save"' not in await page.send(account=NUMBER)
+    words = [word.title() for word in page.fields["words"]]
+    assert sorted(words) == sorted(meanings)
 
-    for word, meaning in meanings.items():
-        await page.get_by_role("group", name=word).get_by_label(meaning).check()
-    await press(page, "Check again")
-    await press(page, "Import")
-
-    await expect(page.get_by_text("The import has finished.")).to_be_visible()
+    await page.send(**{f"word-{number}": meanings[word] for number, word in enumerate(words)})
+    done = await page.send(save="true")
     assert await amounts(api) == [-52_500, -7_500, 90_000]
 
-    await page.get_by_role("button", name="Undo").click()
-    await expect(page.get_by_role("button", name="Check the file")).to_be_visible()
+    await http.post(re.search(r'hx-post="([^"]+/undo)"', done)[1], headers=owner)
     assert await amounts(api) == []
 
 

@@ -3,9 +3,7 @@
 from functools import partial
 from uuid import UUID
 
-import pytest
 import pytest_asyncio
-from playwright.async_api import expect
 
 from commerce_agent.application.services.orders.deals import DealService
 from commerce_agent.domain.value_objects.deposits import DepositRule
@@ -15,14 +13,11 @@ from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 from shared.persistence.database import open_database
 from tests.support import rows
-from tests.support.browser import accessibility_violations, open_browser
-from tests.support.console import PHONE
 from tests.support.gateway.console import INDONESIAN, text_of
 from tests.support.gateway.console import agent as agent
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.orders import orders_api as orders_api
-from tests.support.gateway.served import served
 
 FREE = Money(0, "IDR")
 
@@ -180,26 +175,3 @@ async def test_a_deposit_is_a_share_of_the_agreed_price(orders_api, propose):
 
     shown = (await orders_api.must("POST", f"/orders/{order['id']}/show"))["order"]
     assert (shown["total"]["amount"], shown["deposit"]["amount"]) == (100_000, 50_000)
-
-
-@pytest.mark.browser
-async def test_a_phone_shows_the_deal_in_the_chat(orders_api, propose, owner, chat, gateway_db):
-    order = await propose(goods_total=Money(120_000, "IDR"), shipping_fee=FREE)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(
-            viewport=PHONE, locale="en", base_url=url, service_workers="block"
-        )
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(f"/console/inbox/{chat.id}")
-        assert await accessibility_violations(page) == []
-        await page.get_by_role("button", name="Another fee").click()
-        await expect(page.get_by_role("dialog")).to_contain_text("Shipping fee")
-        await page.keyboard.press("Escape")
-
-        await page.get_by_role("button", name="Approve the deal").click()
-
-        await expect(page.locator(".decision")).to_have_count(0)
-        await context.close()
-    assert (await orders_api.must("GET", f"/orders/{order['id']}"))["deal"]["status"] == "approved"

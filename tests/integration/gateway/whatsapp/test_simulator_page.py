@@ -1,13 +1,12 @@
 """The simulator's page in a real browser: it shows what the shop says and runs nothing of it."""
 
-import asyncio
 from collections.abc import AsyncIterator
 
 import pytest
 import pytest_asyncio
-from playwright.async_api import Browser, Route
+from playwright.async_api import Browser
 
-from tests.support.browser import looking, open_browser, without_waiting
+from tests.support.browser import looking, open_browser
 from tests.support.gateway.app import Shop, a_key, serving, settings_for
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import TestDatabase
@@ -97,62 +96,6 @@ async def test_a_chat_is_written_answered_and_safe(
             assert bad == []
 
 
-async def test_message_is_shown_once_when_its_event_arrives_before_the_response(
-    browser: Browser, gateway_db: TestDatabase, shop: Shop
-) -> None:
-    settings = settings_for(gateway_db, http_port=free_port())
-    async with (
-        serving(settings) as (http, _),
-        looking(browser, f"{http.base_url}/simulator/{shop.slug}") as (page, bad),
-    ):
-        may_answer = asyncio.Event()
-
-        async def answer_late(route: Route) -> None:
-            if route.request.method != "POST":
-                await route.continue_()
-                return
-            answer = await route.fetch()
-            await may_answer.wait()
-            await route.fulfill(response=answer)
-
-        await page.route("**/messages", answer_late)
-        with without_waiting():
-            await page.locator("#suggestions .chip").first.click()
-        await page.locator(".row.out[data-status=sent]").wait_for()
-        assert await page.locator(".row.out").count() == 1
-        may_answer.set()
-        await page.locator("#text").fill("halo lagi")
-        await page.keyboard.press("Enter")
-        await page.locator(".row.out[data-status=sent]").nth(1).wait_for()
-        assert await page.locator(".row.out").count() == 2
-        assert bad == []
-
-
-async def test_it_fits_a_phone(browser: Browser, gateway_db: TestDatabase, shop: Shop) -> None:
-    settings = settings_for(gateway_db, http_port=free_port())
-    async with serving(settings) as (http, _):
-        url = f"{http.base_url}/simulator/{shop.slug}"
-        phone = {"width": 390, "height": 844}
-        async with looking(browser, url, viewport=phone, is_mobile=True, has_touch=True) as (
-            page,
-            bad,
-        ):
-            await page.locator("#suggestions .chip").first.click()
-            await page.locator(".row.out").wait_for()
-            box = await page.locator("#composer").bounding_box()
-            assert box is not None
-            assert box["y"] + box["height"] <= phone["height"]
-            width = await page.evaluate("document.documentElement.scrollWidth")
-            assert width <= phone["width"]
-            await page.get_by_label("Customers", exact=True).click()
-            await page.get_by_role("button", name="New customer").click()
-            await page.get_by_role("button", name="Cancel").click()
-            await page.get_by_role("button", name="New customer").click()
-            await page.get_by_role("textbox", name="Name").press("Enter")
-            await page.locator(".row.out").wait_for(state="detached")
-            assert bad == []
-
-
 async def test_elsewhere_it_asks_for_a_key(
     browser: Browser, gateway_db: TestDatabase, shop: Shop
 ) -> None:
@@ -173,15 +116,3 @@ async def test_elsewhere_it_asks_for_a_key(
         await page.keyboard.press("Enter")
         await page.locator(".row.out .tick.sent").wait_for()
         assert all("401" in trouble for trouble in bad)
-
-
-async def test_the_documentation_page_works_without_breaking_its_policy(
-    browser: Browser, gateway_db: TestDatabase
-) -> None:
-    settings = settings_for(gateway_db, http_port=free_port())
-    async with (
-        serving(settings) as (http, _),
-        looking(browser, f"{http.base_url}/docs") as (page, bad),
-    ):
-        await page.locator(".opblock").first.wait_for()
-        assert bad == []

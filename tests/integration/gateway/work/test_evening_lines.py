@@ -4,18 +4,14 @@ import re
 from datetime import timedelta
 
 import pytest
-from playwright.async_api import expect
 
-from commerce_agent.domain.entities.proposals.content import PaymentBasis, ProposedExpense
+from commerce_agent.domain.entities.proposals.content import PaymentBasis
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from shared.kernel.clock import utc_now
 from tests.support import rows
-from tests.support.browser import open_browser
 from tests.support.commerce.own_number.cards import PAGE, Sale, rp
 from tests.support.commerce.own_number.cards import sale as sale
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import owner as owner
-from tests.support.gateway.served import served
 
 EARLIER = timedelta(days=2)
 
@@ -140,29 +136,3 @@ async def test_a_chat_that_she_answers_herself_has_no_box_to_notify(sale):
         "UPDATE conversations SET is_assisted = true WHERE id = $1", sale.chat.id
     )
     assert "Send the customer updates" not in await sale.page()
-
-
-@pytest.mark.browser
-async def test_she_unticks_one_line_opens_another_and_records_the_rest(sale, gateway_db):
-    await sale.payment(await sale.order(agreed_at=utc_now() - EARLIER))
-    await (await other_chat(sale)).order(quantity=1)
-    supplier = await other_chat(sale, "Ko Aan")
-    await supplier.further(ProposedExpense, goods="tepung", total=660_000, on_credit=True)
-    await (await other_chat(sale, "Pak Ujang")).further(ProposedExpense, goods="dus", total=60_000)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en", service_workers="block")
-        token = sale.owner["cookie"].partition("=")[2]
-        await context.add_cookies([{"name": "session", "value": token, "url": url}])
-        page = await context.new_page()
-        await page.goto(url + PAGE)
-        await page.get_by_label("Bu Lastri: Order").uncheck()
-        await page.locator(".card-line summary").first.click()
-        await expect(page.get_by_role("button", name="Record with its payment")).to_be_visible()
-        assert await page_problems(page) == []
-
-        await page.get_by_role("button", name="Record all that is ticked").click()
-
-        await expect(page.get_by_role("button", name="Undo all")).to_be_visible()
-        await expect(page.get_by_label("Bu Lastri: Order")).not_to_be_checked()
-    assert await sale.stored("orders", "status") == ["delivered"]
-    assert await sale.stored("supplier_entries", "amount") == [660_000]

@@ -5,18 +5,14 @@ from datetime import datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
-from playwright.async_api import expect
 
 from commerce_agent.domain.services.customer_texts.delivery import time_text
 from commerce_agent.domain.value_objects.delivery import END_OF_DAY, Delivery, DeliveryMethod
 from shared.kernel.clock import utc_now
-from tests.support.browser import open_browser
-from tests.support.commerce.own_number.cards import PAGE, rp
+from tests.support.commerce.own_number.cards import rp
 from tests.support.commerce.own_number.cards import sale as sale
-from tests.support.console import PHONE
 from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
-from tests.support.gateway.served import served
 
 
 @pytest.mark.parametrize(
@@ -34,35 +30,6 @@ async def test_a_session_outlasts_a_long_weekend(http, work, owner, idle, left, 
     response = await http.get("/v1/sessions/current", headers={"authorization": f"Bearer {token}"})
 
     assert response.status_code == status
-
-
-@pytest.mark.browser
-async def test_a_refused_tap_leaves_no_banner_on_other_pages(sale, gateway_db):
-    proposal = await sale.order()
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en", service_workers="block")
-        token = sale.owner["cookie"].partition("=")[2]
-        await context.add_cookies([{"name": "session", "value": token, "url": url}])
-        page = await context.new_page()
-        await page.goto(url + PAGE)
-
-        async def record_first(route):
-            assert await sale.tap(proposal, total=200_000) == "done"
-            await route.continue_()
-
-        await page.route("**/accept*", record_first)
-        await page.locator(".card-line summary").click()
-        await page.get_by_role("button", name="Record", exact=True).click()
-        await expect(page.locator("#toast.bad")).to_be_visible()
-        # Her next change answers before this toast's time is up.
-        await page.evaluate(
-            "import('/static/console/shell/toast.js').then((m) => m.toast('Saved'))"
-        )
-        await expect(page.locator("#refused")).not_to_be_empty()
-
-        await page.goto(f"{url}/console/home")
-        await expect(page.locator("#refused")).to_be_empty()
-        assert await page.evaluate("Object.values(localStorage).join().includes('error')") is False
 
 
 async def test_a_lone_owner_is_not_called_staff(sale, gateway_db):

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
+from playwright.async_api import expect
 
 from commerce_agent.infrastructure.persistence.work.kinds import CHECKS, KINDS
 from commerce_agent.infrastructure.persistence.work.kinds.chats import PERSONAL_CHATS, STRANGERS
@@ -13,7 +14,7 @@ from commerce_agent.infrastructure.persistence.work.kinds.money import KEPT_MONE
 from commerce_agent.infrastructure.persistence.work.kinds.orders import TO_PREPARE
 from shared.kernel.clock import utc_now
 from tests.support import rows
-from tests.support.browser import open_browser
+from tests.support.browser import looking, open_browser
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.console import owner as owner
@@ -166,18 +167,26 @@ async def test_a_customer_who_is_promised_help_again_reopens_the_ticket(work, ho
 
 
 @pytest.mark.browser
-async def test_every_kind_fits_a_phone(work, owner, tmp_path):
+async def test_the_daily_pages_are_accessible_and_fit_a_phone(work, owner, tmp_path):
+    """`make screenshots` checks every page in the same way."""
     await cause_everything(work)
-    await work.db.execute("UPDATE conversations SET promised_at = promised_at - interval '3 hours'")
-    async with open_browser() as browser, served(work.db, media_dir=tmp_path) as url:
-        context = await browser.new_context(viewport=PHONE, locale="id", service_workers="block")
+    order = await work.paid(amount=30_000)
+    paths = (
+        *("home", "orders", f"orders/{order['id']}", f"customers/{order['customer_id']}"),
+        *("payments", "payments?tab=received", "payments/bank", "reports/more", "knowledge"),
+    )
+    async with (
+        open_browser() as browser,
+        served(work.db, media_dir=tmp_path) as url,
+        looking(browser, f"{url}/console/login", viewport=PHONE, locale="id") as (page, troubles),
+    ):
         cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(f"{url}/console/home")
-
-        assert "1 terlambat" in await page.locator("#task-knowledge").inner_text()
-        assert not await page_problems(page)
+        await page.context.add_cookies([cookie])
+        for path in paths:
+            await page.goto(f"{url}/console/{path}")
+            assert await page_problems(page) + troubles == [], path
+            if path == "reports/more":
+                await expect(page.locator(".uplot canvas").first).to_be_visible()
 
 
 async def test_next_due_names_a_pre_order_that_has_only_its_deposit(http, work, owner):

@@ -12,13 +12,10 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.retention import SqlRetention
 from shared.kernel.clock import utc_now
 from tests.support import rows
-from tests.support.browser import open_browser
 from tests.support.commerce.own_number.cards import PAGE, rp
 from tests.support.commerce.own_number.cards import sale as sale
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.console import owner as owner
-from tests.support.gateway.served import served
 from tests.support.gateway.work import ACCOUNT, lines_of, send_proof
 
 
@@ -380,31 +377,6 @@ async def test_the_page_says_why_nothing_is_proposed(sale, work):
     await sale.http.post(f"{PAGE}/switch", data={"is_on": True}, headers=sale.owner)
     assert await work.must("GET", "/proposal-settings") == {"enabled": True}
     assert "The demo model reads only simulator chats" in await sale.page()
-
-
-@pytest.mark.browser
-async def test_she_clears_the_page_and_edits_a_reply_on_a_phone(sale, work, owner, tmp_path):
-    said = await rows.an_inbound(work.db, sale.chat, body="Jadi gamis M 2 ya bu, 90 aja ya")
-    order = await sale.order(price=rp(90_000), stated_total=rp(185_000), quoted_ids=(said,))
-    await sale.payment(order, method=None)
-    await work.proposed_order(await work.chat(await work.placed()))
-    async with open_browser() as browser, served(work.db, media_dir=tmp_path) as url:
-        context = await browser.new_context(viewport=PHONE, locale="id", service_workers="block")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(f"{url}/console/inbox/{sale.chat.id}")
-        await work.propose(sale.chat, ProposedReply("Ada, Kak"))
-        await page.locator("[data-proposed-reply]").click()
-        assert await page.locator("#composer textarea").input_value() == "Ada, Kak"
-
-        await page.goto(url + PAGE)
-        assert not await page_problems(page)
-        await page.get_by_role("button", name="Tunai").click()
-        await page.get_by_role("button", name="Beda, catat juga").click()
-        await page.locator("#rows [id^=chat-]").first.wait_for(state="detached")
-
-    assert (await sale.books())[0] == (185_000, 185_000)
 
 
 async def test_the_page_links_a_chat_that_could_not_be_read(sale):

@@ -5,16 +5,12 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
-from playwright.async_api import expect
 
 from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.domain.value_objects.pricing import StaffCredit
-from tests.support.browser import accessibility_violations, open_browser
-from tests.support.console import PHONE
 from tests.support.gateway.console import agent as agent
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.console import owner as owner
-from tests.support.gateway.served import served
 from tests.support.gateway.work import lines_of
 
 QUESTION = "Were these orders paid?"
@@ -142,34 +138,6 @@ async def test_paid_is_recorded_once_and_only_with_the_right(http, work, owner, 
 
     assert [tap.is_success for tap in taps] == [False, True, False]
     assert (await work.must("GET", f"/orders/{order['id']}"))["status"] == "paid"
-
-
-@pytest.mark.browser
-async def test_a_phone_answers_each_in_two_taps(work, owner, gateway_db):
-    await work.approval()
-    paid = await work.payment_question()
-    await work.payment_question()
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(
-            viewport=PHONE, locale="id", base_url=url, service_workers="block"
-        )
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto("/console/home")
-        await page.get_by_role("link", name="Pesanan besar").click()
-        await page.get_by_role("button", name="Terima pesanan").click()
-        await expect(page.locator(".decision")).to_have_count(0)
-
-        await page.goto("/console/home")
-        await page.get_by_role("link", name="sudah dibayar?").click()
-        assert await accessibility_violations(page) == []
-        await page.get_by_role("button", name="Sudah, ke").first.click()
-        await expect(page.locator(".decision")).to_have_count(1)
-        await page.get_by_role("button", name="Belum").click()
-        await expect(page.locator(".decision")).to_have_count(0)
-        await context.close()
-    assert (await work.must("GET", f"/orders/{paid['id']}"))["status"] == "paid"
 
 
 @pytest.mark.parametrize("is_approved", [True, False])

@@ -4,19 +4,15 @@ import html
 import re
 
 import pytest
-from playwright.async_api import expect
 
 from commerce_agent.domain.value_objects.ids import WALK_IN
-from tests.support.browser import open_browser
 from tests.support.commerce.own_number.cards import sale as sale
-from tests.support.console import PHONE, page_problems
 from tests.support.counter import placed
 from tests.support.gateway.app import a_customer
 from tests.support.gateway.console import console_member, copied, text_of
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.returns import idr
-from tests.support.gateway.served import served
 from tests.support.gateway.shirt_shop import shirts as shirts
 from tests.support.money.debts import form_of, old_debt, tab
 
@@ -192,30 +188,3 @@ async def test_a_member_who_may_not_manage_orders_sees_orders_but_no_sums(shirts
     assert order["number"] in await text_of(shirts.http, UNPAID, headers)
     for url in ("/console/home", UNPAID, "/console/payments"):
         assert "still owed" not in await text_of(shirts.http, url, headers)
-
-
-@pytest.mark.browser
-async def test_a_debt_is_paid_from_its_row_on_a_phone(shirts, owner, gateway_db):
-    await old_debt(shirts, 185_000)
-    for _ in range(3):
-        await tab(shirts)
-    await shirts.do(await shirts.placed("cash", L=1), "collect-later")
-    await shirts.placed(L=1)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="id", has_touch=True)
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        for path in ("/console/home", OWED, UNPAID):
-            await page.goto(url + path)
-            assert await page_problems(page) == []
-
-        row = page.locator(".debtors > li")
-        await row.get_by_role("button", name="Catat pembayaran").tap()
-        await page.locator("#modal [name=amount]").fill("485.000")
-        await page.locator("#modal").get_by_role("button", name="Catat pembayaran").tap()
-        await expect(row.locator("strong")).to_have_text("Rp100.000")
-        await expect(row).not_to_contain_text("terima barang")
-
-        await row.locator(".row-link").tap()
-        await expect(page.locator(".stat").nth(1)).to_contain_text("Rp100.000")

@@ -5,7 +5,6 @@ from uuid import uuid4
 
 import pytest
 import pytest_asyncio
-from playwright.async_api import expect
 
 from commerce_agent.domain.value_objects.ids import WALK_IN
 from shared.kernel.clock import utc_now
@@ -13,8 +12,6 @@ from shared.kernel.money import Money
 from tests.support import rows
 from tests.support.commerce.own_number.cards import PAGE, Sale
 from tests.support.commerce.own_number.cards import sale as sale
-from tests.support.console import page_problems
-from tests.support.counter import phone_of
 from tests.support.gateway.app import a_key
 from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
@@ -358,25 +355,6 @@ async def test_a_program_enters_an_old_debt_by_its_target(sale, work, debt):
     target = {"old_debt": debt}
     await work.must("POST", f"/proposals/{payment}/accept", {"target": target})
     assert await sale.books() == [(170_000, 100_000)]
-
-
-@pytest.mark.browser
-async def test_she_finds_the_customer_on_a_phone(sale, mother, owner, gateway_db):
-    await mother.tab(120_000)
-    payment = await sale.payment(None, 120_000, is_outside_books=True)
-    async with phone_of(gateway_db, owner, locale="en") as page:
-        await page.goto(PAGE)
-        await page.get_by_role("button", name=ANOTHER).click()
-        dialog = page.locator("#modal")
-        await dialog.get_by_role("searchbox").fill("lastri")
-        await expect(dialog.locator('[hx-get*="customer="]')).to_be_visible()
-        await dialog.locator('[hx-get*="customer="]').click()
-        await expect(dialog).to_contain_text("Payment for Bu Lastri")
-        assert await page_problems(page) == []
-
-        await dialog.get_by_role("button", name="Record: Cash").click()
-        await expect(page.locator(f"#proposal-{payment}")).to_have_count(0)
-    assert await sale.books() == [(120_000, 120_000)]
 
 
 async def test_the_whole_old_debt_that_the_chat_names_is_filled_in(sale, phone):

@@ -38,7 +38,7 @@ class Phone:
     async def submit(self, dialog, button=None, **entered):
         """Send a dialog's form with each question's default answer, and return the response."""
         form = dialog.css_first("form")
-        values = _values_of(form) | entered
+        values = values_of(form) | entered
         if button:
             values[button.attrs["name"]] = button.attrs["value"]
         self.taps += len(entered) + 1
@@ -64,7 +64,7 @@ class Phone:
         self.taps += 2
         self.log(f"answers {label_of(question.css_first('legend'))!r} with {first.attrs['value']}")
         first.attrs["checked"] = ""
-        return _values_of(question)
+        return values_of(question)
 
     def _post(self, url, values):
         return self.http.post(url, data=values, headers=self.headers)
@@ -75,10 +75,10 @@ def _values_around(button):
     node = button
     while node is not None and node.tag != "form":
         node = node.parent
-    return _values_of(node) if node else {}
+    return values_of(node) if node else {}
 
 
-def _values_of(form):
+def values_of(form):
     values = defaultdict(list)
     for field in form.css("input[name]"):
         if field.attrs.get("type") not in ("radio", "checkbox") or "checked" in field.attrs:

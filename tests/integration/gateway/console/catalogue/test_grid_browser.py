@@ -5,14 +5,43 @@ import asyncio
 import pytest
 from playwright.async_api import expect
 
-from tests.support.browser import a_file, open_browser, ready, without_waiting
+from tests.support.browser import open_browser, ready, without_waiting
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.served import served
-from tests.support.product_pages import DRESS, a_photo, make_a_dress
-from tests.support.storefront import a_dress
+from tests.support.product_pages import DRESS, make_a_dress
 
 pytestmark = pytest.mark.browser
+
+
+async def save_during_a_refresh(page):
+    """A refresh from before a save must not bring the old price back."""
+    refreshes = asyncio.Queue()
+
+    async def hold(route):
+        if route.request.headers.get("x-region") != "variants":
+            return await route.continue_()
+        return await refreshes.put((route, await route.fetch()))
+
+    await page.route(page.url, hold)
+    await page.evaluate("document.dispatchEvent(new CustomEvent('live:changed', {detail: {}}))")
+    route, before_the_save = await refreshes.get()
+    row = page.locator(".variant", has_text="Hitam / S")
+    price = page.get_by_label(f"Price of {DRESS} Hitam / S")
+    with without_waiting():
+        await row.get_by_role("button", name="Rp185.000").click()
+        await price.fill("190.000")
+        await price.press("Enter")
+    await expect(page.locator("#toast")).to_contain_text("Variants changed: 1")
+
+    later_route, after_the_save = await refreshes.get()
+    await later_route.fulfill(response=after_the_save)
+    await expect(row).to_contain_text("Rp190.000")
+
+    await route.fulfill(response=before_the_save, body="An old price")
+    await ready(page)
+
+    await expect(row).to_contain_text("Rp190.000")
 
 
 async def test_a_dress_is_made_changed_and_repriced(gateway_db, orders_api, owner, tmp_path):
@@ -71,88 +100,11 @@ async def test_a_dress_is_made_changed_and_repriced(gateway_db, orders_api, owne
         black, _, maroon = product["images"]
         assert (await dress())[0]["axes"][0]["images"] == {"Navy": black, "Maroon": maroon}
 
-        await page.goto(f"{url}/console/products/{product['id']}/grid")
-        await page.locator("[name=values-1]").fill("M, L, XL")
-        await page.get_by_label("Stock of Navy / XL").fill("7")
-        assert await page_problems(page) == []
-        await page.get_by_role("button", name="Save").click()
-        await shows("#confirm", "Hitam / S would be removed, with 5 in stock.")
-        await page.get_by_role("button", name="Yes, save").click()
-        await shows("#toast", "Variants saved")
-        cells = (await dress())[1]
-        assert list(cells)[3:6] == ["Navy / M", "Navy / L", "Navy / XL"]
-        assert (cells["Navy / XL"], cells["Maroon / XL"]) == ((185_000, 7), (195_000, 0))
-
-        await page.get_by_role("link", name="Change many").click()
-        await page.locator("[name=mode]").select_option("add_percent")
-        await page.get_by_label("Percent or Rp").fill("10")
-        assert await page_problems(page) == []
-        await page.get_by_role("button", name="Save").click()
-        await page.get_by_role("button", name="Yes, save").click()
-        await shows("#toast", "Variants changed: 9")
-        await expect(page.get_by_label(f"Price of {DRESS} Navy / L")).to_have_attribute(
-            "placeholder", "203.500"
-        )
-        assert errors == []
-        await context.close()
-
-
-async def test_a_refresh_from_before_a_save_does_not_show_the_old_price(
-    gateway_db, owner, tmp_path
-):
-    async with open_browser() as browser, served(gateway_db, media_dir=tmp_path) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await make_a_dress(page, url)
-        await page.get_by_role("link", name=DRESS).click()
-        refreshes = asyncio.Queue()
-
-        async def hold(route):
-            if route.request.headers.get("x-region") != "variants":
-                return await route.continue_()
-            return await refreshes.put((route, await route.fetch()))
-
-        await page.route(page.url, hold)
-        await page.evaluate("document.dispatchEvent(new CustomEvent('live:changed', {detail: {}}))")
-        route, before_the_save = await refreshes.get()
-        row = page.locator(".variant", has_text="Hitam / S")
-        price = page.get_by_label(f"Price of {DRESS} Hitam / S")
-        with without_waiting():
-            await row.get_by_role("button", name="Rp185.000").click()
-            await price.fill("190.000")
-            await price.press("Enter")
-        await expect(page.locator("#toast")).to_contain_text("Variants changed: 1")
-
-        later_route, after_the_save = await refreshes.get()
-        await later_route.fulfill(response=after_the_save)
-        await expect(row).to_contain_text("Rp190.000")
-
-        await route.fulfill(response=before_the_save, body="An old price")
-        await ready(page)
-
-        await expect(row).to_contain_text("Rp190.000")
-        await context.close()
-
-
-async def test_five_products_fit_a_phone_and_chosen_photos_are_shown(gateway_db, orders_api, owner):
-    for number in range(5):
-        body = a_dress() | {"category": f"Gamis {number}"}
-        body["variants"] = [each | {"sku": f"{each['sku']}{number}"} for each in body["variants"]]
-        await orders_api.must("POST", "/products", body)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="id")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-
-        await page.goto(f"{url}/console/products")
-        fifth = await page.locator(".product").nth(4).bounding_box()
-        assert fifth["y"] + fifth["height"] <= (await page.locator(".nav").bounding_box())["y"]
+        await save_during_a_refresh(page)
 
         await page.goto(f"{url}/console/products/new")
-        photos = [a_file(f"{colour}.jpg", a_photo(colour)) for colour in ("red", "navy")]
-        await page.locator("[name=photos]").set_input_files(photos)
-        await expect(page.locator(".chosen-photos img")).to_have_count(2)
+        await page.get_by_text("Unit, selling by weight").click()
+        await page.locator("[name=unit]").fill("kg")
+        await expect(page.get_by_label("Stock (kg)")).to_have_attribute("inputmode", "decimal")
+        assert errors == []
         await context.close()

@@ -2,19 +2,13 @@
 
 import json
 
-import pytest
-from playwright.async_api import expect
-
 from shared.kernel.ids import new_id
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.app import is_problem
 from tests.support.gateway.console import field_errors, text_of
 from tests.support.gateway.corrections import lines, rupiah
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.refunds import store as store
-from tests.support.gateway.served import served
 from tests.support.money.debts import hidden
 
 BOBA = {"group": "Topping", "choice": "Boba"}
@@ -243,28 +237,3 @@ async def test_a_correction_and_an_exchange_keep_a_count_and_its_price(store):
     replacement = await store.order({"id": exchange["replacement_id"]})
     assert lines(replacement) == [("GAMIS-L", 1, 115_000)]
     assert replacement["lines"][0]["options"] == order["lines"][0]["options"]
-
-
-@pytest.mark.browser
-async def test_an_owner_asks_for_exactly_two_and_sells_a_double(gateway_db, orders_api, owner):
-    item = await offer(orders_api)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="id")
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-
-        await page.goto(f"{url}/console/products/{item['product_id']}")
-        await page.get_by_role("button", name="Ubah Topping").click()
-        await page.get_by_label("Boleh pilih lebih dari satu").check()
-        await page.get_by_text("Tentukan jumlah pilihan").click()
-        await page.get_by_label("Jumlah yang harus dipilih").fill("2")
-        await page.locator("#modal").get_by_role("button", name="Simpan").click()
-        await expect(page.locator("#options")).to_contain_text("Pilih tepat 2")
-
-        await page.goto(f"{url}/console/orders/new?customer={orders_api.customer}")
-        await page.locator("main").get_by_role("button", name="Kopi Arabika").first.click()
-        await page.get_by_role("checkbox", name="Boba").check()
-        await page.get_by_label("Jumlah Boba").select_option(label="×2")
-        await expect(page.locator("#order-form")).to_contain_text("Rp75.000")
-        assert await page_problems(page) == []

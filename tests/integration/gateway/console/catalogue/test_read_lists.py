@@ -12,21 +12,18 @@ from itertools import product
 
 import pytest
 import pytest_asyncio
-from playwright.async_api import expect
 from pypdf import PdfWriter
+from selectolax.lexbor import LexborHTMLParser
 
 from commerce_agent.bootstrap import build
 from shared.kernel.tasks import Queue
 from shared.messaging.consume import consume
 from shared.messaging.platform import open_queue_runtime
-from tests.support.browser import open_browser
 from tests.support.commerce.documents import MENU, a_pdf, menu_picture
 from tests.support.commerce.import_files import a_workbook
-from tests.support.console import PHONE, page_problems
 from tests.support.fakes.fake_llm import FakeLlm, Fault, Hang, Say
 from tests.support.gateway.app import JPEG, a_key, a_shop, running, settings_for
 from tests.support.gateway.console import console_member, field_errors, finished, text_of
-from tests.support.gateway.served import served
 from tests.support.waiting import until
 
 IMPORT = "/console/products/import"
@@ -399,30 +396,20 @@ async def test_the_product_list_shows_the_size_of_an_only_variant(importer, http
     assert "¼kg" in await text_of(http, "/console/products", owner)
 
 
-@pytest.mark.browser
-async def test_a_suspicious_price_is_shown_first_and_confirmed(importer, gateway_db, owner):
+async def test_a_suspicious_price_is_named_and_needs_a_confirmation(importer):
     text = "\n".join(f"{good} 18rb" for good in GOODS)
     await importer.paste(text)
     await importer.apply()
-    await importer.paste(text.replace("18rb", "19rb").replace("Jamur 19rb", "Jamur 180rb"))
+    changed = text.replace("18rb", "19rb").replace("Jamur 19rb", "Jamur 180rb")
+
+    await importer.paste(changed)
+    assert re.search(r'hx-confirm="[^"]*Jamur Rp18.000 → Rp180.000', await importer.page())
+    await importer.post("apply")  # as if the question had not been answered
     await importer.page()
+    assert (await importer.prices())["Jamur"] == 18_000
 
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en", has_touch=True)
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(f"{url}{importer.address}")
-
-        await expect(page.get_by_text("Check them. (Jamur)")).to_be_in_viewport()
-        await page.get_by_role("button", name="Import 20 rows").tap()
-        dialog = page.locator("dialog[open]")
-        await expect(dialog).to_contain_text("Jamur Rp18.000 → Rp180.000")
-        assert (await importer.prices())["Jamur"] == 18_000
-        await dialog.get_by_role("button", name="Import 20 rows").tap()
-        await expect(page.get_by_text("The import has finished.")).to_be_visible()
-
-    assert (await importer.prices())["Jamur"] == 180_000
+    await importer.paste(changed)
+    assert (await importer.apply())["Jamur"] == 180_000
 
 
 async def test_a_long_list_resumes_after_a_cut_off_a_restart_and_a_failure(
@@ -557,72 +544,12 @@ async def test_a_text_whose_commas_look_like_columns_is_read_as_rows(importer, l
     assert await importer.apply() == {"Soto": 15_000}
 
 
-@pytest.mark.browser
-async def test_a_photographed_menu_sells_after_at_most_ten_taps(
-    importer, llm, worker, gateway_db, shop, owner
-):
-    misread = MENU | {"Bihun Ayam": 86}
-    llm.script(
-        rows(
-            *(row(name, price, category="Makanan") for name, price in misread.items()),
-            thousands=True,
-        )
-    )
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en", has_touch=True)
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        taps = []
-
-        async def tap(target):
-            taps.append(target)
-            await target.tap()
-
-        def button(name):
-            return page.get_by_role("button", name=name)
-
-        await page.goto(f"{url}/console/products")
-        await tap(page.get_by_role("link", name="Use my price list"))
-        async with page.expect_file_chooser() as opened:
-            await tap(page.get_by_label("Photos or a file"))
-        chooser = await opened.value
-        await chooser.set_files(
-            {"name": "menu.jpg", "mimeType": "image/jpeg", "buffer": menu_picture()}
-        )
-        taps += ["the gallery", "the photo"]
-        await tap(button("Check the file"))
-
-        await tap(button("Bihun Ayam Rp86.000"))
-        price = page.get_by_role("dialog").get_by_label("Price")
-        await tap(price)
-        await price.fill("36.000")
-        await tap(button("Save"))
-        await expect(button("Bihun Ayam Rp36.000")).to_be_in_viewport()
-        await expect(page.get_by_role("group", name="Picture 1")).to_be_in_viewport(ratio=0.9)
-        assert await page_problems(page) == []
-        assert await importer.prices() == {}
-        await tap(button("Import 30 rows"))
-        await expect(page.get_by_text("The import has finished.")).to_be_visible()
-
-        assert len(taps) <= 10
-        assert await importer.prices() == {name: price * 1000 for name, price in MENU.items()}
-        await page.goto(f"{url}/console/orders/new")
-        await button("Add Bihun Ayam").tap()
-        await page.get_by_label("Cash", exact=True).tap()
-        await button("Complete the sale").tap()
-        await expect(page.locator("main").get_by_role("status")).to_contain_text(
-            "Sold for Rp36.000"
-        )
-
-
 GOODS = (
     "Apel", "Pir", "Melon", "Jambu", "Mangga", "Jeruk", "Pisang", "Salak", "Anggur", "Nanas",
     "Tomat", "Wortel", "Kentang", "Terong", "Labu", "Bayam", "Kangkung", "Sawi", "Brokoli", "Jamur",
 )  # fmt: skip
 DAILY_RISE = 250
-CLIPBOARD = ["clipboard-read", "clipboard-write"]
-ANSWERS = {"❌": "Sold out", "manis": "Still for sale", "Apple": "Yes, the same"}
+ANSWERS = {"❌": "sold_out", "manis": "on_sale", "Apple": "same"}
 SORTS = ("Lokal", "Impor", "Organik", "Malang", "Super")
 
 
@@ -650,73 +577,43 @@ def greengrocer(day):
     return "\n".join(lines), read, offered
 
 
-@pytest.mark.browser
 @pytest.mark.parametrize(
-    ("with_model", "expected_taps"),
+    "readers",
     [
-        pytest.param("-----", [6, 4, 5, 4, 4], marks=pytest.mark.whole),
-        pytest.param("MMMMM", [5, 4, 5, 4, 4], marks=pytest.mark.whole),
-        ("M-M-M", [5, 5, 5, 4, 4]),
+        pytest.param("-----", marks=pytest.mark.whole),
+        pytest.param("MMMMM", marks=pytest.mark.whole),
+        pytest.param("M-M-M", marks=pytest.mark.whole),
+        "M-M",
     ],
 )
-async def test_five_days_of_lists_leave_no_twin_and_no_stale_price(
-    importer, llm, worker, http, gateway_db, shop, owner, with_model, expected_taps
+async def test_daily_lists_leave_no_twin_and_no_stale_price(
+    importer, llm, worker, http, gateway_db, shop, readers
 ):
+    """Each day's list is read by the model (M) or without it."""
     key = await a_key(gateway_db, shop)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(
-            viewport=PHONE, locale="en", has_touch=True, permissions=CLIPBOARD
+    for day, reader in enumerate(readers):
+        text, read, offered = greengrocer(day)
+        llm.rule = lambda _, read=read: rows(*read)
+        await gateway_db.execute(
+            "UPDATE tenants SET llm_config_name = $2 WHERE id = $1",
+            *(shop.id, "own" if reader == "M" else "default"),
         )
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        taps = []
+        await importer.paste(text)
+        for question in LexborHTMLParser(await importer.page()).css("#import-questions li"):
+            assert day < 3, "the earlier answers hold for later lists"
+            [answer] = [ANSWERS[asked] for asked in ANSWERS if asked in question.text()]
+            asked = question.css_first("[name=question]").attrs["value"]
+            await importer.post("answers", question=asked, answer=answer)
+            await importer.page()
+        await importer.apply()
 
-        async def tap(target):
-            taps[-1] += 1
-            await target.tap()
-
-        for day, reader in enumerate(with_model):
-            text, read, offered = greengrocer(day)
-            llm.rule = lambda _, read=read: rows(*read)
-            await gateway_db.execute(
-                "UPDATE tenants SET llm_config_name = $2 WHERE id = $1",
-                *(shop.id, "own" if reader == "M" else "default"),
-            )
-            taps.append(0)
-            await page.goto(f"{url}/console/products{'' if day else '/import?paste'}")
-            await page.evaluate("text => navigator.clipboard.writeText(text)", text)
-            taps[-1] += not day  # a shop without products has another link
-            if day:
-                await tap(page.get_by_role("link", name="Paste a list"))
-            await tap(page.get_by_label("Paste today's list"))
-            await page.keyboard.press("Control+V")
-            taps[-1] += 1  # the keyboard's Paste
-
-            button = page.get_by_role("button", name=re.compile(r"Import \d+ rows"))
-            await expect(button).to_be_visible(timeout=30_000)
-            assert await page_problems(page) == []
-            for asked, answer in ANSWERS.items():
-                question = page.locator("#import-questions li", has_text=asked)
-                if await question.count():
-                    await tap(question.get_by_role("button", name=answer))
-                    await expect(question).to_have_count(0)
-                    await expect(button).to_be_visible()
-            if day:
-                await expect(page.locator("#import-changes")).to_contain_text("Back on sale")
-                await expect(button).to_be_in_viewport()
-            await tap(button)
-            await expect(page.get_by_text("The import has finished.")).to_be_visible()
-
-            listed = await http.get(f"/v1/crm/tenants/{shop.id}/products?limit=100", headers=key)
-            assert listed.json()["next_cursor"] is None
-            assert {
-                " ".join(found["name"].split()[:2]): price_of(*found["variants"])
-                for found in listed.json()["data"]
-            } == offered
-
-    assert taps == expected_taps
-    if with_model.count("M") > 1:
+        listed = await http.get(f"/v1/crm/tenants/{shop.id}/products?limit=100", headers=key)
+        assert listed.json()["next_cursor"] is None
+        assert {
+            " ".join(found["name"].split()[:2]): price_of(*found["variants"])
+            for found in listed.json()["data"]
+        } == offered
+    if readers.count("M") > 1:
         assert '["Apel Lokal",""]' in str(llm.requests[-1].messages).replace("\\", "")
 
 

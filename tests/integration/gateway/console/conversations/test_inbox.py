@@ -10,7 +10,7 @@ import pytest_asyncio
 
 from shared.kernel.json_codec import encode_json
 from tests.support import rows
-from tests.support.gateway.app import a_key
+from tests.support.gateway.app import a_key, a_shop
 from tests.support.gateway.console import INDONESIAN, console_member, field_errors
 from tests.support.gateway.payments import a_link
 
@@ -233,3 +233,22 @@ async def test_unassigned_holds_only_chats_that_need_a_person(http, owner, shop,
 
     assert (str(waiting.id) in page, str(of_ai.id) in page) == (True, False)
     assert re.search(r"Unassigned</span>\s*<b>(\d+)", page)[1] == "1"
+
+
+async def test_another_shop_reaches_no_part_of_a_chat(http, gateway_db, chat):
+    _, stranger = await console_member(gateway_db, await a_shop(gateway_db))
+    for part in ("", "/messages", "/about"):
+        assert (await http.get(chat + part, headers=stranger)).status_code == 404
+
+
+async def test_a_message_gets_one_ticket(http, shop, gateway_db, owner):
+    customer = await rows.a_customer(gateway_db, shop.id)
+    chat = await rows.a_conversation(gateway_db, shop.id, shop.channel_id, customer)
+    text = "gelasnya pecah\ntolong diganti"
+    url = f"{INBOX}/{chat.id}/messages/{await rows.an_inbound(gateway_db, chat, body=text)}/ticket"
+
+    for _ in range(2):
+        assert (await http.post(url, data={"text": text}, headers=owner)).is_success
+
+    query = "SELECT subject, description FROM tickets WHERE tenant_id = $1"
+    assert list(map(tuple, await gateway_db.fetch(query, shop.id))) == [("gelasnya pecah", text)]

@@ -7,20 +7,15 @@ from typing import Any
 
 import pytest
 import pytest_asyncio
-from playwright.async_api import expect
 
 from gateway.application.services.assistant import AssistantJobs, RealModelRequired
-from tests.support import rows
-from tests.support.browser import open_browser
 from tests.support.commerce.agent import ask
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
 from tests.support.commerce.agent import provider as provider
-from tests.support.console import PHONE, page_problems
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 from tests.support.gateway.app import Shop, a_key, running, settings_for
 from tests.support.gateway.console import INDONESIAN, console_member, field_errors
-from tests.support.gateway.served import served
 
 OLD = {"title": "Boleh bawa hewan?", "text": "Hewan dilarang masuk."}
 RIGHT = "Boleh, asal di teras."
@@ -411,28 +406,3 @@ async def test_erasing_the_customer_keeps_the_answer_without_her_words(cafe):
     assert (await cafe.get("/knowledge/search?q=melati"))["data"] == []
     assert await cafe.env.count("reply_corrections") == 0
     assert await cafe.env.count("ai_tests", "NOT is_starter") == 0
-
-
-@pytest.mark.browser
-async def test_an_owner_corrects_a_reply_in_three_taps_on_a_phone(cafe, test_database):
-    await cafe.rest("POST", "/knowledge", OLD)
-    chat = (await cafe.turn("boleh bawa hewan peliharaan?", "Maaf, tidak bisa.")).split("/")[0]
-    name, _, value = (await cafe.member())["cookie"].partition("=")
-    async with served(test_database, rows.MASTER_KEY) as url, open_browser() as browser:
-        context = await browser.new_context(viewport=PHONE, locale="en")
-        await context.add_cookies([{"name": name, "value": value, "url": url}])
-        page = await context.new_page()
-        await page.goto(f"{url}/console/inbox/{chat}")
-
-        await page.get_by_role("button", name="Wrong").click()
-        await page.get_by_label("What should it have said or done?").fill(RIGHT)
-        await page.get_by_role("button", name="Save", exact=True).click()
-
-        await expect(page.get_by_text("Saved as knowledge.")).to_be_visible()
-        await expect(page.get_by_role("link", name=OLD["text"])).to_be_visible()
-        assert await page_problems(page) == []
-        await page.get_by_role("dialog").get_by_role("link", name="Edit").click()
-        await expect(page.get_by_label("Answer")).to_have_value(RIGHT)
-
-    await cafe.turn("peliharaan saya boleh ikut?", look_up("peliharaan boleh ikut"), RIGHT)
-    assert RIGHT in cafe.prompt()

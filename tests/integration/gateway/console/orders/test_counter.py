@@ -5,12 +5,10 @@ from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
-from playwright.async_api import expect
 
 from commerce_agent.domain.value_objects.ids import WALK_IN
 from shared.kernel.ids import new_id
-from tests.support.console import page_problems
-from tests.support.counter import NEW, a_form, phone_of, placed, receipts, stock, tap
+from tests.support.counter import NEW, a_form, placed, receipts, stock
 from tests.support.gateway.app import is_problem
 from tests.support.gateway.console import INDONESIAN, console_member, field_errors, text_of
 from tests.support.gateway.orders import SELLING
@@ -358,37 +356,3 @@ async def test_a_repeat_does_not_get_the_discount_of_the_chats_basket(http, orde
     sale = await placed(orders_api, owner, paid_now="cash", **hidden)
 
     assert sale["total"]["amount"] == 66_000
-
-
-@pytest.mark.browser
-async def test_a_cashier_sells_in_four_taps_from_home(gateway_db, shop, orders_api):
-    _, cashier = await console_member(gateway_db, shop, "agent", preset="cashier")
-    price = {"amount": 20_000, "currency": "IDR"}
-    for number in range(9):
-        variants = [{"sku": f"B-{number}", "price": price, "stock": 5 if number else 0}]
-        await orders_api.must("POST", "/products", {"name": f"Bolu {number}", "variants": variants})
-    async with phone_of(gateway_db, cashier, "en") as page:
-        main = page.locator("main")
-        tile = main.get_by_role("button", name="Add Bolu 4")
-
-        await tap(main.get_by_role("link", name="New sale"), tile)
-        place = await tile.bounding_box()
-        await tap(main.get_by_label("QRIS"), main.get_by_role("button", name="Complete the sale"))
-
-        await expect(main.get_by_role("status")).to_contain_text("Sold for Rp21.000")
-        assert await receipts(gateway_db, shop) == [("qris", "", 21_000)]
-        assert await tile.bounding_box() == place
-        await expect(tile.get_by_text("4 in stock", exact=True)).to_be_visible()
-        assert await page_problems(page) == []
-
-        await main.get_by_role("button", name="Add Kopi Arabika").click()
-        await main.get_by_label("Note for Kopi Arabika").fill("giling halus")
-        await main.get_by_role("button", name="Choose a customer").click()
-        await main.get_by_role("button", name="Sari").click()
-        await expect(main.locator("h1")).to_have_text("New order for Sari")
-        await expect(main.get_by_label("Note for Kopi Arabika")).to_have_value("giling halus")
-        await main.get_by_label("Cash", exact=True).check()
-        await expect(main.get_by_label("Deposit (optional)")).to_be_hidden()
-        await expect(main.get_by_label("Pick-up at the shop")).to_be_checked()
-        await main.get_by_role("button", name="Place the order").click()
-        await expect(main.get_by_role("status")).to_contain_text("Sold for Rp66.000")

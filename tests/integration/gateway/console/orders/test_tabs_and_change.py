@@ -126,31 +126,6 @@ async def test_tiles_keep_their_order_through_sales_and_new_products(http, order
 
 
 @pytest.mark.browser
-async def test_a_new_names_tab_takes_six_taps(gateway_db, orders_api, owner):
-    await orders_api.must("PUT", "/payment-methods", TRANSFERS)
-    no_pick_up = SELLING["shipping"] | {"pick_up": False}
-    await orders_api.must("PUT", "/selling", SELLING | {"shipping": no_pick_up})
-    for number in range(9):
-        await a_dish(orders_api, f"Bakso {number}", "Makanan")
-    async with phone_of(gateway_db, owner) as page:
-        main = page.locator("main")
-
-        await tap(
-            main.get_by_role("link", name="Penjualan baru"),
-            main.get_by_role("button", name="Kopi Arabika"),
-            main.get_by_label("Bon", exact=True),
-            page.get_by_role("dialog").get_by_role("searchbox"),
-        )
-        await page.keyboard.insert_text("Pak Joko")
-        await tap(main.get_by_role("button", name="Pak Joko"))
-        await expect(main.locator("h1")).to_contain_text("Pak Joko")
-        await expect(main.locator('[name="method"]:checked')).to_have_value("pick_up")
-        await tap(main.get_by_role("button", name="Buat pesanan"))
-
-        await expect(main.get_by_role("status")).to_contain_text("Rp66.000 masuk bon")
-
-
-@pytest.mark.browser
 async def test_toppings_and_change_are_in_view(gateway_db, shop, orders_api, owner):
     await orders_api.must("PUT", "/payment-methods", TRANSFERS)
     surcharge = {"amount": 3_000, "currency": "IDR"}
@@ -185,25 +160,3 @@ async def test_toppings_and_change_are_in_view(gateway_db, shop, orders_api, own
         change = main.get_by_role("status").get_by_text("Kembalian Rp17.000")
         await expect(change).to_be_in_viewport()
         assert await receipts(gateway_db, shop) == [("cash", "", 14_000), ("cash", "", 33_000)]
-
-
-@pytest.mark.browser
-async def test_a_new_name_keeps_the_number_typed_above_it(gateway_db, orders_api, owner):
-    async with phone_of(gateway_db, owner) as page:
-        main = page.locator("main")
-        dialog = page.get_by_role("dialog")
-        await tap(
-            main.get_by_role("link", name="Penjualan baru"),
-            main.get_by_role("button", name="Kopi Arabika"),
-            main.get_by_label("Bon", exact=True),
-            dialog.locator("summary"),
-        )
-
-        await dialog.locator('[name="phone"]').fill("0812 3456 7001")
-        await dialog.get_by_role("searchbox").fill("Pak Joko")
-        await tap(main.get_by_role("button", name="Pak Joko"))
-        await expect(main.locator("h1")).to_contain_text("Pak Joko")
-
-    customers = await orders_api.must("GET", "/customers")
-    phones = {each["name"]: each["phone"] for each in customers["data"]}
-    assert phones["Pak Joko"].endswith("6281234567001")

@@ -6,7 +6,6 @@ from decimal import Decimal
 from urllib.parse import unquote
 
 import pytest
-from playwright.async_api import expect
 
 from commerce_agent.domain.entities.proposals.content import ProposedLine, ProposedOrder
 from commerce_agent.domain.entities.proposals.proposal import Proposal
@@ -16,13 +15,10 @@ from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 from tests.support import rows
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import INDONESIAN, field_errors, text_of
 from tests.support.gateway.grocery import grocery as grocery
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.packing import ADDRESS
-from tests.support.gateway.served import served
 
 NEW = "/console/orders/new"
 
@@ -342,42 +338,3 @@ async def test_proposed_kilos_of_a_deleted_variant_become_one_item(
     form = await text_of(http, f"{NEW}?proposal={proposal}", owner)
     fields = [values_of(name, form) for name in ("item_name", "quantity", "item_price")]
     assert fields == [["Telur 10.5 kg"], ["1"], ["273.000"]]
-
-
-@pytest.mark.browser
-async def test_fractions_and_a_sold_out_dish_are_sold_on_a_phone(gateway_db, owner, grocery):
-    await grocery.change("SOTO", sold_out_today=True)
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="id", has_touch=True)
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        await page.goto(url + NEW)
-        kilos = page.get_by_label("Jumlah Telur (kg)")
-        complete = page.get_by_role("button", name="Selesaikan penjualan")
-
-        for name in ("Soto", "Telur", "Telur"):
-            await page.get_by_role("button", name=f"Tambah {name}").click()
-        await expect(kilos).to_have_value("2")
-
-        await page.get_by_label("Tunai").check()
-        await kilos.fill("0,2755")
-        await complete.click()
-        await expect(kilos).to_have_accessible_description(re.compile("tiga angka"))
-        await expect(kilos).to_have_value("0,2755")
-        await expect(page.locator("#order-sum")).to_be_hidden()
-        error = await page.locator(".field-error").bounding_box()
-        bar = await page.locator(".order-bar").bounding_box()
-        assert error["y"] + error["height"] <= bar["y"]
-
-        for typed in ("3", "3", "0,2755"):
-            await kilos.fill(typed)
-            await page.get_by_role("button", name="½ kg Telur", exact=True).click()
-            assert await kilos.input_value() == "0,5", typed
-        await expect(page.locator("#order-sum")).to_be_visible()
-        assert await page_problems(page) == []
-
-        await kilos.fill("1/4")
-        await complete.click()
-        await expect(page.locator("main").get_by_role("status")).to_contain_text("Rp23.000")
-    assert await stock_of(grocery, "TELUR") == 195

@@ -6,16 +6,12 @@ import html
 import re
 
 import pytest
-from playwright.async_api import expect
 
 from ai_platform.audit.audit import audit_database
 from shared.kernel.ids import new_id
-from tests.support.browser import open_browser
-from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import console_member, copied, text_of
 from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.returns import idr
-from tests.support.gateway.served import served
 from tests.support.gateway.shirt_shop import shirts as shirts
 from tests.support.money.debts import form_of, hidden, old_debt, tab
 
@@ -356,35 +352,3 @@ async def test_she_is_erased_only_once_her_old_debt_is_paid(shirts, owner):
 
     assert await shirts.total("sales", "revenue", "opening_balances") == (0, 22_000)
     assert "Old debt" in await text_of(shirts.http, f"/console/orders/{debt['id']}", owner)
-
-
-@pytest.mark.browser
-async def test_two_old_debts_and_one_payment_on_a_phone(shirts, owner, gateway_db):
-    async with open_browser() as browser, served(gateway_db) as url:
-        context = await browser.new_context(viewport=PHONE, locale="en", has_touch=True)
-        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
-        await context.add_cookies([cookie])
-        page = await context.new_page()
-        dialog = page.locator("#modal")
-
-        async def enter(button, amount):
-            await page.get_by_role("button", name=button).first.click()
-            await dialog.get_by_label("Amount").fill(amount)
-            assert await page_problems(page) == []
-            await dialog.locator("[type=submit]").last.click()
-
-        await page.goto(f"{url}/console/customers/{shirts.customer}")
-        balance = page.locator(".stat").first
-        await enter("Add an old debt", "185000")
-        await expect(balance).to_contain_text("Rp185.000")
-        await enter("Add an old debt", "22000")
-        await expect(balance).to_contain_text("Rp207.000")
-        await enter("Record payment", "200000")
-        await expect(dialog.get_by_label("The customer pays it later")).to_be_checked()
-        await dialog.locator("[type=submit]").last.click()
-        await expect(balance).to_contain_text("Rp7.000")
-
-        await page.get_by_role("link", name="Old debt").first.click()
-        await page.get_by_role("button", name="More actions").click()
-        await enter("Correct the old debt", "25000")
-        await expect(page.locator(".due")).to_contain_text("Rp10.000")

@@ -1,6 +1,5 @@
 """The scripts of the settings pages and the service worker, in Chromium on a phone's screen."""
 
-import httpx2
 import pytest
 from playwright.async_api import expect
 
@@ -9,9 +8,7 @@ from tests.support.browser import open_browser
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import console_member
 from tests.support.gateway.served import served
-from tests.support.gateway.staff import PASSWORD, add_member, token_of
 from tests.support.gateway.team import push_keys
-from tests.support.waiting import TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.browser
 
@@ -89,48 +86,3 @@ async def test_an_owner_invites_rewords_and_turns_on_alerts(gateway_db, shop):
 
         await page.goto(f"{url}/console/orders")
         await shows("h1", "No connection")
-
-
-async def test_a_refused_action_is_repeated_after_the_password(gateway_db, shop):
-    other, _ = await console_member(gateway_db, shop, name="Dewi")
-    async with open_browser() as browser, served(gateway_db) as url:
-        async with httpx2.AsyncClient(base_url=url, timeout=TIMEOUT_SECONDS) as http:
-            email = (await add_member(http, gateway_db, shop, role="owner"))["email"]
-            token = (await token_of(http, email))["authorization"].removeprefix("Bearer ")
-        context = await browser.new_context(viewport=PHONE, locale="en")
-        await context.add_cookies([{"name": "session", "value": token, "url": url}])
-        page = await context.new_page()
-
-        async def press(name, within="body"):
-            await page.locator(within).get_by_role("button", name=name, exact=True).click()
-
-        async def shows(selector, text):
-            await expect(page.locator(selector)).to_contain_text(text)
-
-        async def confirm(password):
-            await page.locator("#confirmation [name=password]").fill(password)
-            await press("Continue", "#confirmation")
-
-        await page.goto(f"{url}/console/settings/api-keys")
-        await press("New key")
-        await page.locator("[name=name]").fill("Kasir")
-        await page.get_by_label("Full access").check()
-        await press("Create key")
-        await confirm("bukan ini")
-        await shows("#confirmation .field-error", "password is wrong")
-        assert await page_problems(page) == []
-        await confirm(PASSWORD)
-        await shows("#modal", "Your new API key")
-        await shows("#keys", "made by Rina")
-
-        await gateway_db.execute(
-            "UPDATE login_sessions SET confirmed_until = NULL WHERE tenant_id = $1", shop.id
-        )
-        await page.goto(f"{url}/console/settings/team")
-        await press("Dewi")
-        await press("Remove access", "#modal")
-        await press("Remove access", "#confirm")
-        await confirm(PASSWORD)
-        await shows("#members", "No longer have access")
-        await context.close()
-    assert not await gateway_db.fetchval("SELECT active FROM memberships WHERE id = $1", other)

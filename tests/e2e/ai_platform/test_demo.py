@@ -36,9 +36,12 @@ def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Up]:
 
 
 @pytest.mark.browser
-async def test_the_ai_sells(demo: Up) -> None:
+async def test_the_ai_sells_and_a_chat_that_she_answers_gets_a_card(demo: Up) -> None:
     [text] = texts_to_write(SELL)
     [confirm] = controls(SELL)
+    order, reply = texts_to_write(ANSWER)
+    new_customer, start_chat, i_answer, owner = controls(ANSWER)
+    [total] = re.findall(r"Rp[\d.]*\d", ANSWER)
     async with (
         open_browser() as browser,
         looking(browser, f"{demo.base_url}/simulator") as (page, troubles),
@@ -49,32 +52,7 @@ async def test_the_ai_sells(demo: Up) -> None:
         await page.get_by_role("button", name=confirm).click()
 
         await expect(page.locator("#messages").locator("a[href*='/pay/']")).to_be_visible()
-        assert troubles == []
 
-
-def test_a_job_goes_through_the_pipeline(demo: Up) -> None:
-    [command] = re.findall(r"```sh\n(.+)\n", JOB)
-    program, *arguments = shlex.split(command)
-    assert program == ".venv/bin/ai-platform"
-    env = {"AI_PLATFORM_DATA_DIR": str(demo.data_dir)}
-
-    told = ai_platform(*arguments, env=env, timeout=120)
-
-    assert told.returncode == 0, told.stderr
-    assert "offline demo model" in told.stdout
-    [job] = json.loads(ai_platform("jobs", "list", "--json", env=env).stdout)
-    assert (job["pipeline"], job["status"], job["agent_type"]) == ("multi", "COMPLETED", "main")
-
-
-@pytest.mark.browser
-async def test_a_chat_that_the_owner_answers_gets_a_card(demo: Up) -> None:
-    order, reply = texts_to_write(ANSWER)
-    new_customer, start_chat, i_answer, owner = controls(ANSWER)
-    [total] = re.findall(r"Rp[\d.]*\d", ANSWER)
-    async with (
-        open_browser() as browser,
-        looking(browser, f"{demo.base_url}/simulator") as (page, troubles),
-    ):
         await expect(page.locator("#notice")).to_be_visible()
         await page.get_by_role("button", name=new_customer).click()
         name = await page.locator("#customer-dialog [name=name]").input_value()
@@ -90,3 +68,17 @@ async def test_a_chat_that_the_owner_answers_gets_a_card(demo: Up) -> None:
         await expect(page.locator(".book-card")).to_contain_text(total, timeout=60_000)
         await expect(page.locator(".row.in")).to_have_count(1)
         assert troubles == []
+
+
+def test_a_job_goes_through_the_pipeline(demo: Up) -> None:
+    [command] = re.findall(r"```sh\n(.+)\n", JOB)
+    program, *arguments = shlex.split(command)
+    assert program == ".venv/bin/ai-platform"
+    env = {"AI_PLATFORM_DATA_DIR": str(demo.data_dir)}
+
+    told = ai_platform(*arguments, env=env, timeout=120)
+
+    assert told.returncode == 0, told.stderr
+    assert "offline demo model" in told.stdout
+    [job] = json.loads(ai_platform("jobs", "list", "--json", env=env).stdout)
+    assert (job["pipeline"], job["status"], job["agent_type"]) == ("multi", "COMPLETED", "main")

@@ -1,4 +1,4 @@
-"""The offline model reads a simulated chat that the owner answers herself."""
+"""The simulator with the offline model: chats that the owner answers, and test transfers."""
 
 import httpx2
 import pytest
@@ -56,3 +56,34 @@ async def test_it_proposes_what_was_agreed_and_asks_about_the_rest(
 
     assert [(card["lines"], card["total"], card["asks"]) for card in shown] == cards
     assert (await shop.call("GET", "/orders"))["data"] == []
+
+
+async def test_a_test_transfer_pays_the_order_and_enters_no_account(stack: Stack) -> None:
+    shop = await stack.a_shop("senja", products=(a_product("Espresso", 18_000),))
+    account = {"bank": "BCA", "number": "1234567890", "holder": "Rina"}
+    methods = {"methods": ["bank_transfer"], "bank_accounts": [account], "unique_amount": True}
+    await shop.call("PUT", "/payment-methods", methods)
+    accounts = await shop.call("GET", "/money-accounts")
+    customers = f"/simulator/api/tenants/{shop.slug}/customers"
+    phone = f"{customers}/{(await stack.call('POST', customers, {}))['address']}"
+    is_sent = """SELECT bool_and(state = 'sent') AND bool_or(strpos(body, $2) > 0)
+                 FROM sends WHERE tenant_id = $1"""
+
+    async def is_told(words: str) -> None:
+        await until(lambda: stack.database.fetchval(is_sent, shop.id, words))
+
+    for text, answer in (
+        ("I would like 2 espresso, I will pick them up", "Rp36."),
+        ("yes", "1234567890"),
+    ):
+        await stack.call("POST", f"{phone}/messages", {"text": text})
+        await is_told(answer)
+    [awaited] = (await stack.call("GET", f"{phone}/transfers"))["data"]
+    transfer = {name: awaited[name] for name in ("order_id", "amount")}
+    await stack.call("POST", f"{phone}/transfers", transfer)
+
+    await is_told("We have received your payment")
+    [order] = (await shop.call("GET", "/orders"))["data"]
+    assert order["status"] == "paid"
+    assert await shop.call("GET", "/money-accounts") == accounts
+    assert (await shop.call("GET", "/bank-lines"))["data"] == []
