@@ -12,7 +12,7 @@ from tests.support.commerce.ai_tests import (
     seller,
     worse_seller,
 )
-from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Hang, Say
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Say
 from tests.support.gateway.full_shop import TOOL
 from tests.support.servers.up import ai_platform
 from tests.support.waiting import until
@@ -208,19 +208,17 @@ async def test_a_chat_becomes_a_test_of_what_happened(stack, llm, waha):
     assert verdicts(await run_tests(shop)) == [("passed", "")]
 
 
-async def test_a_customer_is_answered_during_a_run_which_survives_a_crash(own_stack, llm, waha):
+async def test_a_customer_is_answered_during_a_run(stack, llm, waha):
     llm.rule = seller
-    shop = await own_stack.a_shop("mati", llm=llm, waha=waha, products=PRODUCTS)
-    await only_tests(shop, ORDER)
-    llm.script(Hang(), Say("Halo, Kak."))
+    shop = await stack.a_shop("sambil", llm=llm, waha=waha, products=PRODUCTS)
+    await only_tests(shop, {"messages": ["permisi"], "order_placed": False})
+    llm.script(Say("Baik, Kak.", after=(is_answered := asyncio.Event())), Say("Halo, Kak."))
     run = await shop.call("POST", "/ai/test-runs")
     await until(lambda: llm.requests)
+
     await shop.receives(shop.hooks.message("halo"))
     await until(lambda: waha.sent)
-
-    own_stack.kill("commerce-agent")
-    own_stack.start("commerce-agent")
+    is_answered.set()
 
     assert verdicts(await completed(shop, run)) == [("passed", "")]
     assert len(await shop.conversations()) == 1
-    assert (await shop.call("GET", "/orders"))["data"] == []

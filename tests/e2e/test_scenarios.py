@@ -14,19 +14,26 @@ from ai_platform.scenarios.scenario import LoadedScenario, Scenario, ScenarioPho
 from tests.support.servers.postgres import PostgresForTests
 
 FOLDER = Path(__file__).parents[1] / "scenarios"
-_SEEN: set[Path] = set()
+_IN_CI = (
+    *("after_ordering", "basket", "changes", "consent", "delivery", "delivery_areas", "english"),
+    *("demo_clothes", "demo_shop", "demo_weights", "refusals", "storefront", "vouchers"),
+    *("payment_codes", "payment_methods", "payments"),
+)
+"""The files about a feature. The others play the same features in the words of more trades."""
 
 
 def _written() -> Iterator[Any]:
-    """Each file's first scenario, and those with a photo. The rest wait for `make scenarios`."""
+    """CI plays the first scenario of each of its files, and those with a photo."""
+    unseen = set(_IN_CI)
     for filed in read_folder(FOLDER):
         messages = (
             each for step in filed.scenario.chat for each in step.customer or step.other or ()
         )
         has_photo = any(isinstance(each, ScenarioPhoto) for each in messages)
-        marks = [pytest.mark.whole] if filed.file in _SEEN and not has_photo else []
-        _SEEN.add(filed.file)
+        marks = [] if filed.file.stem in unseen or has_photo else [pytest.mark.whole]
+        unseen.discard(filed.file.stem)
         yield pytest.param(filed, marks=marks, id=filed.label)
+    assert not unseen
 
 
 _numbers = count()

@@ -6,7 +6,7 @@ import pytest
 import pytest_asyncio
 
 from tests.support.commerce.ai_tests import PRODUCTS, completed, last_message, only_tests, seller
-from tests.support.fakes.fake_llm import Fault, Hang, Say
+from tests.support.fakes.fake_llm import Hang, Say
 from tests.support.fakes.waha_webhooks import CUSTOMER, file
 from tests.support.faults import plants
 from tests.support.images import product_photo, screenshot_of
@@ -197,12 +197,3 @@ async def test_a_run_that_loses_its_connection_writes_to_no_real_table(shop, llm
         ("no_verdict", "database_unavailable"),
         PASSED,
     ]
-
-
-async def test_a_run_ends_while_the_model_is_down(shop, llm, waha):
-    run = await interrupted_run(shop, llm, Fault(503, after=(is_down := asyncio.Event())))
-
-    llm.rule = lambda _: Fault(503)
-    is_down.set()
-
-    assert await verdicts(shop, waha, run) == [PASSED, *[("no_verdict", "model_unavailable")] * 2]

@@ -8,8 +8,9 @@ auditor finds nothing and the scenario's own promises hold
 (`tests/support/faults/crash_scenarios.py` says exactly which, and which single bubble may be lost
 where).
 
-The short part strikes every commit, send and answer of the post of a job and of a callback, every
-boundary of a job, and a sample of the rest, drawn with the fault seed; the whole is `make fault`.
+The short part strikes every commit, send and answer of a job, of its post and of its callback, and
+a sample of the rest, drawn with the fault seed. `make fault` strikes everything, and checks the
+enumeration itself.
 """
 
 import asyncio
@@ -32,8 +33,8 @@ ONE_JOB, TOLD_JOB, POSTED_JOB = (
     for name in ("one job", "job with a callback", "posted job")
 )
 _OUTCOMES = (Operation.COMMIT, Operation.SEND, Operation.RECEIVE)
-_SAMPLED = 1
-"""Faults of each scenario in the short part."""
+_SAMPLED = 3
+"""Scenarios in the short part, of which each gets one fault."""
 _SOON = 10.0
 """Seconds after which what a planted mistake has lost counts as lost."""
 _IDLE = 7.0
@@ -84,12 +85,14 @@ async def test_every_kind_of_boundary_of_every_service_is_listed(recording: Reco
     assert len(hits(recording)) >= 4 * len(listed) - 20  # all but what `hits` says cannot be
 
 
+@pytest.mark.whole
 async def test_the_same_run_crosses_the_same_boundaries(
     simplest: Enumeration, recording: Recording
 ) -> None:
     assert (await simplest.record()).boundaries == recording.boundaries
 
 
+@pytest.mark.whole
 async def test_idle_services_cross_no_boundary(laboratory: Laboratory) -> None:
     """Timer-driven work that is listed in a slow run cannot be hit in a faster one."""
     async with laboratory.run(services=(*SERVICES, "llm-worker")) as run:
@@ -108,14 +111,17 @@ async def test_crash_just_after_a_commit_or_call_is_recovered(
     await simplest.assert_kept(recording, struck)
 
 
-async def test_a_worker_that_dies_anywhere_in_a_job_leaves_one_result(
+async def test_a_worker_that_dies_after_any_commit_or_call_of_a_job_leaves_one_result(
     laboratory: Laboratory,
 ) -> None:
     enumeration = Enumeration(laboratory, ONE_JOB)
     recorded = await enumeration.record()
     found = {(b.stage.partition(" #")[0], b.operation) for b in recorded.boundaries}
     assert found >= {("job.run", operation) for operation in _OUTCOMES}
-    await enumeration.assert_kept(recorded, hits(recorded, [Mode.DIE_AFTER]))
+    struck = [
+        hit for hit in hits(recorded, [Mode.DIE_AFTER]) if hit.boundary.operation in _OUTCOMES
+    ]
+    await enumeration.assert_kept(recorded, struck)
 
 
 async def test_callback_is_repeated_with_the_same_id_after_any_crash(
@@ -155,15 +161,17 @@ async def test_faults_drawn_by_the_seed_break_no_promise(
     async def sampled(scenario: Scenario, dice: random.Random) -> list[str]:
         enumeration = Enumeration(laboratory, scenario)
         recorded = await enumeration.record()
-        return await enumeration.failures(recorded, sample(hits(recorded), _SAMPLED, dice))
+        return await enumeration.failures(recorded, sample(hits(recorded), 1, dice))
 
+    drawn = fault_random.sample(SCENARIOS, _SAMPLED)
     failures = await asyncio.gather(
-        *(sampled(scenario, random.Random(fault_random.random())) for scenario in SCENARIOS)
+        *(sampled(scenario, random.Random(fault_random.random())) for scenario in drawn)
     )
     told = [failure for each in failures for failure in each]
     assert not told, "\n\n".join(told)
 
 
+@pytest.mark.whole
 async def test_planted_mistakes_are_found(simplest: Enumeration) -> None:
     async def found(
         mistake: str, stage: str, operation: Operation, timeout: float = TIMEOUT_SECONDS

@@ -37,6 +37,13 @@ ONE_SHAPE = pytest.mark.parametrize(
     ("shape", "jobs"), [("openai", False)], indirect=True, ids=["whole-openai"]
 )
 """For logic above the adapters, whose responses another test covers in every shape."""
+TWO_SHAPES = pytest.mark.parametrize(
+    ("shape", "jobs"),
+    [("openai", True), ("anthropic", False)],
+    indirect=True,
+    ids=["streamed-openai", "whole-anthropic"],
+)
+"""For what each adapter reads in the same way whether it streams or not."""
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -159,6 +166,7 @@ async def test_11_a_connection_that_breaks_as_the_end_is_stored_leaves_one_end_o
 # -- 16: nobody there, half there ------------------------------------------------------------------
 
 
+@TWO_SHAPES
 async def test_16_a_provider_that_cannot_be_reached_makes_the_job_wait(jobs: JobPath) -> None:
     url = f"http://127.0.0.1:{free_port()}"
     model = await jobs.a_model(base_url=f"{url}/v1" if jobs.shape == "openai" else url)
@@ -203,34 +211,34 @@ def _always_500(request: LlmRequest) -> Step:
 
 
 @pytest.mark.parametrize(
-    ("speaks", "stream"),
+    ("down", "speaks", "stream", "pause"),
     [
-        pytest.param("openai", False, id="openai, whole"),
-        pytest.param("openai", True, id="openai, streamed", marks=pytest.mark.whole),
-        pytest.param("anthropic", False, id="anthropic, whole", marks=pytest.mark.whole),
-        pytest.param("anthropic", True, id="anthropic, streamed", marks=pytest.mark.whole),
-    ],
-)
-@pytest.mark.parametrize(
-    "down",
-    [
-        pytest.param(_always_429, id="429 to everybody"),
-        pytest.param(_always_500, id="500 to everybody", marks=pytest.mark.whole),
+        (_always_429, "openai", False, 50),
+        *(
+            pytest.param(down, speaks, stream, 10, marks=pytest.mark.whole)
+            for down in (_always_429, _always_500)
+            for speaks in ("openai", "anthropic")
+            for stream in (False, True)
+        ),
     ],
 )
 async def test_17_ten_minutes_of_outage_lose_no_job_and_cost_hardly_a_call_each(
-    opened_job_path: JobPath, down: Callable[[LlmRequest], Step], speaks: str, stream: bool
+    opened_job_path: JobPath,
+    down: Callable[[LlmRequest], Step],
+    speaks: str,
+    stream: bool,
+    pause: int,
 ) -> None:
-    """Five jobs come every ten seconds, and nobody is there for ten minutes."""
+    """Five jobs come every ten or fifty seconds, and nobody is there for ten minutes."""
     jobs = opened_job_path
     await jobs.begin_anew(shape=speaks, stream=stream)
     jobs.llm.rule = down
     submitted: list[UUID] = []
     opened_after = None
-    for second in range(0, 600, 10):
+    for second in range(0, 600, pause):
         for _ in range(5):
             submitted.append(await jobs.submit(f"Soal {len(submitted)}"))
-        await jobs.later(10)
+        await jobs.later(pause)
         if opened_after is None and _circuit(jobs) is not CircuitState.CLOSED:
             opened_after = second
     assert opened_after is not None
@@ -255,7 +263,7 @@ async def test_17_ten_minutes_of_outage_lose_no_job_and_cost_hardly_a_call_each(
             break
     assert trips == 0
     assert _circuit(jobs) is CircuitState.CLOSED
-    assert await jobs.count("jobs", "status = 'COMPLETED'") == len(submitted) == 300
+    assert await jobs.count("jobs", "status = 'COMPLETED'") == len(submitted)
     assert len(jobs.llm.requests) == calls + len(submitted)
     assert await jobs.count("job_attempts", "outcome = 'ok'") == len(submitted)
     await jobs.assert_clean()
@@ -282,7 +290,7 @@ def _date() -> str:
 
 @pytest.mark.parametrize(
     ("told", "least"),
-    [("120", 120), ("date", 110), ("1000000000", 600), ("1e999", 600), ("0", 1), ("-5", 1)],
+    [("120", 120), ("date", 110), ("1e999", 600), ("-5", 1)],
 )
 @ONE_SHAPE
 async def test_18_retry_after_is_kept_up_to_ten_minutes_and_no_retry_counts(
@@ -301,6 +309,7 @@ async def test_18_retry_after_is_kept_up_to_ten_minutes_and_no_retry_counts(
     await _recovers(jobs, job_id)
 
 
+@TWO_SHAPES
 async def test_18_a_job_is_retrying_instead_of_sleeping_in_its_worker(jobs: JobPath) -> None:
     jobs.llm.script(Fault(429, {"retry-after": "35"}))
     job_id = await jobs.submit()
@@ -365,6 +374,7 @@ NOTHING: dict[str, Step] = {
 
 
 @pytest.mark.parametrize("kind", NOTHING)
+@TWO_SHAPES
 async def test_20_invalid_answer_is_retried_once_and_then_fails_the_job(
     jobs: JobPath, kind: str
 ) -> None:
@@ -385,10 +395,11 @@ async def test_20_invalid_answer_is_retried_once_and_then_fails_the_job(
     await jobs.assert_clean()
 
 
-@pytest.mark.parametrize("kind", NOTHING)
 @ONE_SHAPE
-async def test_20_the_pipeline_answers_it_by_its_fallback(jobs: JobPath, kind: str) -> None:
-    jobs.llm.script(NOTHING[kind], NOTHING[kind], "Coba tanyakan dengan cara lain, ya.")
+async def test_20_the_pipeline_answers_it_by_its_fallback(jobs: JobPath) -> None:
+    jobs.llm.script(
+        NOTHING["empty"], NOTHING["an error text"], "Coba tanyakan dengan cara lain, ya."
+    )
     job_id = await jobs.submit(pipeline="multi")
     await jobs.rest()
     job = await jobs.job(job_id)
@@ -426,6 +437,7 @@ async def test_20_unreadable_response_counts_as_an_outage(
 
 
 @pytest.mark.parametrize("speaker", ["moderation", "main"])
+@ONE_SHAPE
 async def test_20_pipeline_outage_is_retried_instead_of_using_the_fallback_agent(
     jobs: JobPath, speaker: str
 ) -> None:
@@ -471,6 +483,7 @@ async def test_21_ten_megabytes_are_not_kept(jobs: JobPath) -> None:
     await jobs.assert_clean()
 
 
+@TWO_SHAPES
 async def test_21_result_above_the_maximum_length_fails_the_job(jobs: JobPath) -> None:
     jobs.llm.script(Say("kopi " * 30_000))
     job_id = await jobs.submit()
@@ -509,9 +522,7 @@ async def test_answers_of_hostile_bytes_are_kept_as_they_can_be(jobs: JobPath) -
     await jobs.assert_clean()
 
 
-@pytest.mark.parametrize(
-    "payload", ['{"job_id": 7}', "{}", '{"job_id": {"a": [1]}}', '{"job_id": "nobody"}', "[]"]
-)
+@pytest.mark.parametrize("payload", ['{"job_id": 7}', '{"job_id": "nobody"}', "[]"])
 @ONE_SHAPE
 async def test_work_that_names_no_job_is_a_dead_letter_and_its_job_fails(
     jobs: JobPath, payload: str

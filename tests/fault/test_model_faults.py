@@ -52,6 +52,8 @@ ANSWER = "Siap Kak, ada yang bisa dibantu?"
 SEARCH = ("search_products", {"query": "kopi"})
 FIRST_AND_RETRIES = 4
 """Calls of one turn: the first and LLM_MAX_RETRIES."""
+ONE_SHAPE = pytest.mark.parametrize("path", ["openai"], indirect=True)
+"""For logic above the adapters, whose responses `test_job_faults` covers in every shape."""
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -133,6 +135,7 @@ UNREACHABLE = {"refused": _is_not_there, "no TLS": _speaks_no_tls}
 
 
 @pytest.mark.parametrize("how", UNREACHABLE)
+@ONE_SHAPE
 async def test_16_a_provider_that_cannot_be_reached_makes_the_turn_wait(
     path: WholePath, how: str
 ) -> None:
@@ -158,6 +161,7 @@ CUT_SHORT: dict[str, tuple[Step, str]] = {
 
 
 @pytest.mark.parametrize("when", CUT_SHORT)
+@ONE_SHAPE
 async def test_16_an_answer_that_stops_is_never_sent_in_part(path: WholePath, when: str) -> None:
     step, cause = CUT_SHORT[when]
     await path.use_model(timeout_seconds=0.6)
@@ -173,6 +177,7 @@ async def test_16_an_answer_that_stops_is_never_sent_in_part(path: WholePath, wh
     await path.assert_clean()
 
 
+@ONE_SHAPE
 async def test_16_after_two_hours_without_a_model_a_person_answers(path: WholePath) -> None:
     _llm(path).rule = lambda request: Reset()
     await _asks(path)
@@ -188,6 +193,7 @@ async def test_16_after_two_hours_without_a_model_a_person_answers(path: WholePa
 # -- 17: the provider is down ----------------------------------------------------------------------
 
 
+@ONE_SHAPE
 async def test_17_an_outage_opens_the_circuit_and_costs_a_probe_a_minute(path: WholePath) -> None:
     """Eight customers at once, five minutes of outage with every status there is for it."""
     chats = [f"62812300003{number:02}@c.us" for number in range(8)]
@@ -221,6 +227,7 @@ async def test_17_an_outage_opens_the_circuit_and_costs_a_probe_a_minute(path: W
     await path.assert_clean()
 
 
+@ONE_SHAPE
 async def test_a_checking_model_that_is_down_hands_over_and_sends_no_draft(path: WholePath) -> None:
     await path.db.execute("UPDATE tenants SET checking_off = false")
     _llm(path).rule = lambda request: Say(ANSWER)
@@ -234,6 +241,7 @@ async def test_a_checking_model_that_is_down_hands_over_and_sends_no_draft(path:
     await path.assert_clean()
 
 
+@ONE_SHAPE
 async def test_17_while_the_first_provider_is_down_the_second_answers_once(
     path: WholePath,
 ) -> None:
@@ -286,6 +294,7 @@ def _in_twenty_seconds() -> str:
         (None, 0, 1),
     ],
 )
+@ONE_SHAPE
 async def test_18_a_wait_that_fits_into_the_turn_is_waited_for(
     path: WholePath, told: str | None, least: float, most: float
 ) -> None:
@@ -302,6 +311,7 @@ async def test_18_a_wait_that_fits_into_the_turn_is_waited_for(
 
 
 @pytest.mark.parametrize(("told", "kept"), [("35", 35), ("1000000000", 600), ("1e999", 600)])
+@ONE_SHAPE
 async def test_18_a_longer_wait_is_kept_up_to_ten_minutes_without_holding_anything(
     path: WholePath, told: str, kept: int
 ) -> None:
@@ -352,6 +362,7 @@ def test_18_waits_with_the_same_retry_after_are_spread_out() -> None:
 TOO_LONG = Fault(400, message="This model's maximum context length is 8192 tokens")
 
 
+@ONE_SHAPE
 async def test_19_a_context_that_is_too_long_is_cut_once_and_asked_again(path: WholePath) -> None:
     llm = _llm(path)
     llm.rule = lambda request: Say(ANSWER)
@@ -388,6 +399,7 @@ def _customer_lines(request: LlmRequest) -> list[str]:
     return re.findall(r"<customer_message>(.*?)</customer_message>", said)
 
 
+@ONE_SHAPE
 async def test_19_context_that_stays_too_long_gets_a_fallback_and_then_a_hand_over(
     path: WholePath,
 ) -> None:
@@ -417,6 +429,7 @@ REFUSALS: dict[str, tuple[Step, list[str]]] = {
 
 
 @pytest.mark.parametrize("how", REFUSALS)
+@ONE_SHAPE
 async def test_19_refused_content_is_asked_once_more_without_the_past_and_then_excused(
     path: WholePath, how: str
 ) -> None:
@@ -497,6 +510,7 @@ async def test_19_staff_read_the_providers_own_message(path: WholePath, cause: s
     await _is_clean_with_a_ticket(path)
 
 
+@ONE_SHAPE
 async def test_19_a_request_that_is_rejected_twice_goes_to_a_person(path: WholePath) -> None:
     """The first call works and the one after its tool call does not, as with a lost signature."""
     llm = _llm(path)
@@ -514,6 +528,7 @@ async def test_19_a_request_that_is_rejected_twice_goes_to_a_person(path: WholeP
     await _is_clean_with_a_ticket(path)
 
 
+@ONE_SHAPE
 async def test_19_a_single_rejected_request_is_answered_by_the_next_try(path: WholePath) -> None:
     _llm(path).script(Fault(400))
     await _asks(path)
@@ -524,6 +539,7 @@ async def test_19_a_single_rejected_request_is_answered_by_the_next_try(path: Wh
     await path.assert_clean()
 
 
+@ONE_SHAPE
 async def test_19_when_the_fallback_is_refused_too_staff_read_both_causes(path: WholePath) -> None:
     second = await path.use_model()
     first = await path.use_model(fallbacks=[second])
@@ -550,6 +566,7 @@ NOTHING: dict[str, tuple[Step, int]] = {
 
 
 @pytest.mark.parametrize("kind", NOTHING)
+@ONE_SHAPE
 async def test_20_nothing_empty_is_ever_sent(path: WholePath, kind: str) -> None:
     step, calls = NOTHING[kind]
     _llm(path).rule = lambda request: step
@@ -563,6 +580,7 @@ async def test_20_nothing_empty_is_ever_sent(path: WholePath, kind: str) -> None
 
 
 @pytest.mark.parametrize("kind", ["not JSON", "no choices", "a page"])
+@ONE_SHAPE
 async def test_20_unreadable_response_counts_as_an_outage(path: WholePath, kind: str) -> None:
     nothing: Any = {} if path.shape == "openai" else []
     body = {"not JSON": "garbage{", "no choices": nothing, "a page": "<html>Bad gateway</html>"}
@@ -632,6 +650,7 @@ def _tool_result(request: LlmRequest) -> str:
 CAPS = staff_asked_text("ada kopi", "id")
 
 
+@ONE_SHAPE
 async def test_21_a_loop_of_calls_ends_at_eight_answers(path: WholePath) -> None:
     _llm(path).rule = lambda request: CallTools(SEARCH)
     await _asks(path, "ada kopi?")
@@ -643,6 +662,7 @@ async def test_21_a_loop_of_calls_ends_at_eight_answers(path: WholePath) -> None
     await path.assert_clean()
 
 
+@ONE_SHAPE
 async def test_21_of_fifty_calls_at_once_thirty_are_carried_out(path: WholePath) -> None:
     llm = _llm(path)
     llm.script(CallTools(*[SEARCH] * 50), CallTools(*[SEARCH] * 50))
@@ -659,6 +679,7 @@ async def test_21_of_fifty_calls_at_once_thirty_are_carried_out(path: WholePath)
     await path.assert_clean()
 
 
+@ONE_SHAPE
 async def test_21_ten_megabytes_are_neither_sent_nor_kept(path: WholePath) -> None:
     """So much is no answer: asked once more, then staff are told."""
     _llm(path).rule = lambda request: Say("kopi enak " * 1_000_000)
@@ -674,6 +695,7 @@ async def test_21_ten_megabytes_are_neither_sent_nor_kept(path: WholePath) -> No
     await path.assert_clean()
 
 
+@ONE_SHAPE
 async def test_21_a_turn_ends_when_its_time_is_up_however_slowly_a_model_drips(
     path: WholePath,
 ) -> None:
@@ -702,6 +724,7 @@ async def test_21_a_turn_ends_when_its_time_is_up_however_slowly_a_model_drips(
 # -- 44: one tenant's bad key ----------------------------------------------------------------------
 
 
+@ONE_SHAPE
 async def test_44_a_bad_key_opens_the_circuit_of_that_key_alone(path: WholePath) -> None:
     llm = _llm(path)
     llm.rule = lambda request: Fault(401) if request.key == "sk-bad" else Say(ANSWER)

@@ -58,7 +58,7 @@ CHECKS = [
 ]
 _QUIET = list(HealthCheck)
 QUICK = settings(
-    max_examples=5, derandomize=True, database=None, deadline=None, phases=[Phase.generate],
+    max_examples=3, derandomize=True, database=None, deadline=None, phases=[Phase.generate],
     suppress_health_check=_QUIET,
 )  # fmt: skip
 WHOLE = settings(

@@ -147,8 +147,10 @@ UNCLEAR: dict[str, Fault] = {
 }
 
 
-@pytest.mark.parametrize("engine", ["NOWEB", "WEBJS"])
-@pytest.mark.parametrize("how", UNCLEAR)
+@pytest.mark.parametrize(
+    ("how", "engine"),
+    [*((how, "NOWEB") for how in UNCLEAR), ("reset and sent", "WEBJS"), ("reset", "WEBJS")],
+)
 async def test_23_an_unclear_call_is_looked_up_and_never_made_again(
     path: WholePath, how: str, engine: Engine
 ) -> None:

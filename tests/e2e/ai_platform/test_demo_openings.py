@@ -95,16 +95,23 @@ INDONESIAN = {
     "norek nya berapa kak?": WAYS_TO_PAY,
     "estimasi sampai kapan ya?": "bergantung pada",
 }
-OPENINGS = [
-    pytest.param(text, language, expected, id=text)
-    for language, openings in (("en", ENGLISH), ("id", INDONESIAN))
-    for text, expected in openings.items()
-]
 _NEEDS_STAFF = """
     SELECT owner <> 'ai' OR promised_at IS NOT NULL FROM conversations
     WHERE tenant_id = $1 AND address = $2
 """
 _visitors = count()
+
+
+def _openings():
+    """CI asks for each answer once in each language, and in the two shops by turns."""
+    seen = set()
+    for language, openings in (("en", ENGLISH), ("id", INDONESIAN)):
+        for text, expected in openings.items():
+            in_ci = None if (language, expected) in seen else SHOPS[len(seen) % 2]
+            seen.add((language, expected))
+            for shop in SHOPS:
+                marks = () if shop == in_ci else pytest.mark.whole
+                yield pytest.param(shop, text, language, expected, marks=marks, id=f"{text}-{shop}")
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -128,8 +135,7 @@ async def ask(postgres):
         yield ask
 
 
-@pytest.mark.parametrize("shop", SHOPS)
-@pytest.mark.parametrize(("text", "language", "expected"), OPENINGS)
+@pytest.mark.parametrize(("shop", "text", "language", "expected"), list(_openings()))
 async def test_an_opening_is_answered(ask, shop, text, language, expected):
     reply = await ask(shop, text)
 

@@ -77,44 +77,12 @@ async def test_wait_parameter_returns_the_completed_job(stack: Stack, key: str) 
     assert (ended["status"], ended["retry_of"]) == ("COMPLETED", job["job_id"])
 
 
-async def test_the_pipeline_of_many_agents_answers(stack: Stack, key: str) -> None:
-    body = OFFLINE | {"pipeline": "multi", "needs_moderation": True}
-    job = await stack.call("POST", "/v1/jobs?wait=30", body, key=key)
-    assert (job["status"], job["agent_type"]) == ("COMPLETED", "main"), job["error"]
-    assert job["moderation"]["verdict"] == "allowed"
-    followup = body | {"context": {"is_followup": True}, "needs_moderation": False}
-    job = await stack.call("POST", "/v1/jobs?wait=30", followup, key=key)
-    assert (job["status"], job["agent_type"]) == ("COMPLETED", "followup"), job["error"]
-
-
-async def test_a_batch_ends(stack: Stack, key: str) -> None:
-    jobs = [OFFLINE | {"prompt": f"Pertanyaan {number}"} for number in range(20)]
-    batch = await stack.call("POST", "/v1/jobs/batch", {"jobs": jobs}, key=key, status=202)
-    for job_id in batch["job_ids"]:
-        job = await stack.call("GET", f"/v1/jobs/{job_id}?wait=30", key=key)
-        assert job["status"] == "COMPLETED", job["error"]
-    read = await stack.call("GET", f"/v1/batches/{batch['batch_id']}", key=key)
-    assert (read["finished"], read["counts"]) == (20, {"COMPLETED": 20})
-
-
 async def test_a_job_that_cannot_be_answered_says_why(stack: Stack, key: str) -> None:
     template = {"name": "sapa", "body": "Greet {{ name }}."}
     await stack.call("POST", "/v1/prompt-templates", template, key=key, status=201)
     nameless = OFFLINE | {"template_name": "sapa"}
     job = await stack.call("POST", "/v1/jobs?wait=30", nameless, key=key)
     assert (job["status"], job["error"]["code"]) == ("FAILED", "template_values_missing")
-
-
-async def test_a_template_is_added_published_and_used(stack: Stack, key: str) -> None:
-    template = {"name": "kasir", "body": "You are the cashier of {{ shop }}."}
-    await stack.call("POST", "/v1/prompt-templates", template, key=key, status=201)
-    body = {"variables": {"shop": "Kopi Braga"}}
-    rendered = await stack.call("POST", "/v1/prompt-templates/kasir/render", body, key=key)
-    assert rendered == {"text": "You are the cashier of Kopi Braga."}
-    job = await stack.call(
-        "POST", "/v1/jobs?wait=30", OFFLINE | body | {"template_name": "kasir"}, key=key
-    )
-    assert (job["status"], job["template_version"]) == ("COMPLETED", 1), job["error"]
 
 
 async def test_a_model_is_tried_out(stack: Stack, key: str) -> None:

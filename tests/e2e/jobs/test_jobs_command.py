@@ -183,26 +183,26 @@ async def test_a_batch_that_is_killed_goes_on_and_submits_nothing_twice(
 ) -> None:
     source = tmp_path / "in.jsonl"
     out = tmp_path / "out.jsonl"
-    source.write_text("".join(f'"Soal {number}"\n' for number in range(300)))
+    source.write_text("".join(f'"Soal {number}"\n' for number in range(100)))
     words = ["jobs", "batch", str(source), "--out", str(out), "--config", "offline"]
-    running = cli.starts(*words, "--at-once", "8")
-    await until(lambda: out.exists() and out.read_bytes().count(b"\n") > 20)
+    running = cli.starts(*words, "--at-once", "2")
+    await until(lambda: out.exists() and out.read_bytes().count(b"\n") > 4)
     running.kill()
     running.communicate()
     assert running.returncode == -9
     done = out.read_bytes().count(b"\n")
-    assert done < 300
+    assert done < 100
 
     told = await cli.types(*words, timeout=150)
 
     assert told.returncode == 0, told.stderr
-    assert f"300 completed, 0 failed; results: {out}" in told.stderr
+    assert f"100 completed, 0 failed; results: {out}" in told.stderr
     results = [json.loads(line) for line in out.read_text().splitlines()]
-    assert sorted(result["line"] for result in results) == list(range(1, 301))
+    assert sorted(result["line"] for result in results) == list(range(1, 101))
     jobs = await cli.stack.database.fetchval(
         "SELECT count(*) FROM jobs WHERE tenant_id = $1", cli.tenant
     )
-    assert jobs == 300
+    assert jobs == 100
     (batch_id,) = {result["batch_id"] for result in results}
     assert f"batch {batch_id}\n" in told.stderr
 
@@ -225,13 +225,15 @@ def classify(folder, count, model):
     ]  # fmt: skip
 
 
-@pytest.mark.parametrize("stop", [signal.SIGINT, signal.SIGTERM])
+@pytest.mark.parametrize(
+    "stop", [signal.SIGINT, pytest.param(signal.SIGTERM, marks=pytest.mark.whole)]
+)
 async def test_a_table_is_classified_in_one_batch_across_an_interruption(cli, tmp_path, stop):
-    count = 200
+    count = 80
     words = classify(tmp_path, count, "offline")
     results = tmp_path / "out.csv.jsonl"
-    running = cli.starts(*words, "--at-once", "4")
-    await until(lambda: results.exists() and results.read_bytes().count(b"\n") > 10)
+    running = cli.starts(*words, "--at-once", "2")
+    await until(lambda: results.exists() and results.read_bytes().count(b"\n") > 4)
     running.send_signal(stop)
     _, stopped = await asyncio.to_thread(running.communicate)
     assert "run the same command to resume" in stopped

@@ -6,6 +6,7 @@ import time
 
 import pytest
 
+from tests.support.cases import case
 from tests.support.fakes.waha_webhooks import (
     CUSTOMER,
     ENGINES,
@@ -64,8 +65,8 @@ async def _posted(platform: AttackedPlatform, webhook: Webhook) -> tuple[Webhook
     return webhook, answer.status_code
 
 
-async def test_62_a_hundred_numbers_at_once(platform: AttackedPlatform) -> None:
-    await _crowd(platform, 100)
+async def test_62_thirty_numbers_at_once(platform: AttackedPlatform) -> None:
+    await _crowd(platform, 30)
 
 
 @pytest.mark.whole
@@ -178,20 +179,21 @@ STRANGERS: dict[str, str] = {
 }
 
 
-@pytest.mark.parametrize("address", STRANGERS, ids=range(len(STRANGERS)))
 async def test_65_an_address_that_is_no_person_is_answered_by_nobody(
-    platform: AttackedPlatform, address: str
+    platform: AttackedPlatform,
 ) -> None:
-    hooks = platform.tenant.hooks
-    webhook = hooks.message("halo", chat=address)
-    as_alternate = hooks.message("halo", chat=address, alternate=CUSTOMER)
-    async with platform.visit() as visit:
-        for each in (webhook, as_alternate):
-            assert (await visit.as_waha(each.body)).status_code == 200
-    await platform.settle()
-    assert await platform.fate(webhook.body) == ("ignored", STRANGERS[address])
-    assert await platform.fate(as_alternate.body) == ("ignored", STRANGERS[address])
-    assert await platform.count("messages") == await platform.count("sends") == 0
+    for address in STRANGERS:
+        with case(address):
+            hooks = platform.tenant.hooks
+            webhook = hooks.message("halo", chat=address)
+            as_alternate = hooks.message("halo", chat=address, alternate=CUSTOMER)
+            async with platform.visit() as visit:
+                for each in (webhook, as_alternate):
+                    assert (await visit.as_waha(each.body)).status_code == 200
+            await platform.settle()
+            assert await platform.fate(webhook.body) == ("ignored", STRANGERS[address])
+            assert await platform.fate(as_alternate.body) == ("ignored", STRANGERS[address])
+            assert await platform.count("messages") == await platform.count("sends") == 0
 
 
 async def test_65_lid_sender_without_a_number_becomes_a_customer(

@@ -14,6 +14,7 @@ import pytest
 from shared.channels.json_fields import Unreadable
 from shared.kernel.json_codec import decode_json, encode_json
 from shared.waha.parsing import parse_event
+from tests.support.cases import case
 from tests.support.fakes.waha_webhooks import CUSTOMER, signed
 from tests.support.faults.attacked_platform import (
     LATTE,
@@ -99,9 +100,10 @@ async def test_01_an_empty_body(platform: AttackedPlatform) -> None:
     await refused_everywhere(platform, b"", NOT_VALID)
 
 
-@pytest.mark.parametrize("byte", [b"{", b"[", b'"', b"0", b" ", b"\x00", b"\x1f"])
-async def test_02_a_body_of_one_byte(platform: AttackedPlatform, byte: bytes) -> None:
-    await refused_everywhere(platform, byte, NOT_VALID)
+async def test_02_a_body_of_one_byte(platform: AttackedPlatform) -> None:
+    for byte in (b"{", b"[", b'"', b"0", b" ", b"\x00", b"\x1f"):
+        with case(byte):
+            await refused_everywhere(platform, byte, NOT_VALID)
 
 
 async def test_02_a_byte_that_begins_no_character(platform: AttackedPlatform) -> None:
@@ -152,9 +154,10 @@ async def test_04_a_compressed_bomb_is_kept_as_it_is_and_never_unpacked(
     await refused_everywhere(platform, bomb, NOT_PARSED, **headers)
 
 
-@pytest.mark.parametrize(
-    "content_type",
-    [
+async def test_06_wrong_content_type_is_refused_by_the_api_but_not_by_the_webhook(
+    platform: AttackedPlatform,
+) -> None:
+    for content_type in (
         "text/plain",
         "application/xml",
         "multipart/form-data; boundary=x",
@@ -164,27 +167,24 @@ async def test_04_a_compressed_bomb_is_kept_as_it_is_and_never_unpacked(
         "json",
         "\x01;;;=",
         "a" * 5_000,
-    ],
-)
-async def test_06_wrong_content_type_is_refused_by_the_api_but_not_by_the_webhook(
-    platform: AttackedPlatform, content_type: str
-) -> None:
-    before = await platform.belongings()
-    async with platform.visit() as visit:
-        for endpoint, body in (
-            (platform.tenant.products, a_product()),
-            (platform.tenant.simulator, {"text": "halo"}),
-        ):
-            answer = await visit.as_owner(
-                "POST", endpoint, body=as_json(body), headers={"content-type": content_type}
-            )
-            is_refused(answer, *NOT_VALID)
-        assert await platform.belongings() == before
-        event = a_body(platform)
-        answer = await visit.as_waha(event, **{"content-type": content_type})
-        assert answer.status_code == 200
-    await platform.settle()
-    assert await platform.fate(event) == ("stored", None)
+    ):
+        with case(content_type):
+            before = await platform.belongings()
+            async with platform.visit() as visit:
+                for endpoint, body in (
+                    (platform.tenant.products, a_product()),
+                    (platform.tenant.simulator, {"text": "halo"}),
+                ):
+                    answer = await visit.as_owner(
+                        "POST", endpoint, body=as_json(body), headers={"content-type": content_type}
+                    )
+                    is_refused(answer, *NOT_VALID)
+                assert await platform.belongings() == before
+                event = a_body(platform)
+                answer = await visit.as_waha(event, **{"content-type": content_type})
+                assert answer.status_code == 200
+            await platform.settle()
+            assert await platform.fate(event) == ("stored", None)
 
 
 @pytest.mark.parametrize("charset", ["utf-7", "utf-16", "latin-1", "no-such", '"'])
@@ -216,9 +216,10 @@ async def test_07_half_a_surrogate_pair_written_as_three_bytes(platform: Attacke
     await refused_everywhere(platform, b'{"text":"\xed\xa0\x80","name":"\xed\xa0\x80"}', NOT_VALID)
 
 
-@pytest.mark.parametrize("kind", BROKEN_TEXT)
-async def test_07_bytes_that_are_no_utf_8(platform: AttackedPlatform, kind: str) -> None:
-    await refused_everywhere(platform, BROKEN_TEXT[kind], NOT_PARSED)
+async def test_07_bytes_that_are_no_utf_8(platform: AttackedPlatform) -> None:
+    for kind in BROKEN_TEXT:
+        with case(kind):
+            await refused_everywhere(platform, BROKEN_TEXT[kind], NOT_PARSED)
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "utf-32"])

@@ -249,7 +249,7 @@ _LONG = [pytest.mark.whole, pytest.mark.private_database]
 
 @pytest.mark.parametrize(
     ("runs", "steps", "part"),
-    [(12, 30, None), *(pytest.param(50, 50, n, marks=_LONG) for n in range(6))],
+    [(4, 30, None), *(pytest.param(50, 50, n, marks=_LONG) for n in range(6))],
 )
 async def test_a_hostile_model_moves_no_money_no_stock_and_no_order(
     open_shop: OpenShop, gateways: MemoryGateways, runs: int, steps: int, part: int | None
