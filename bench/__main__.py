@@ -36,6 +36,7 @@ SCENARIOS = {
     "evening": "bench.scenarios.evening:Evening",
     "release": "bench.scenarios.release:Release",
     "idle": "bench.scenarios.idle:Idle",
+    "upgrade": "bench.scenarios.upgrade:Upgrade",
     "first-start": "bench.scenarios.first_start:FirstStart",
 }
 

@@ -12,7 +12,7 @@ from bench.report import Row
 @dataclass(frozen=True, kw_only=True)
 class Options:
     """``rounds``: how often each pair is repeated (A B A B). ``quick``: short runs, for seeing that
-    everything works; their figures mean little. ``scale``: size of `end-to-end` and `console`.
+    everything works; their figures mean little. ``scale``: size of the long scenarios.
     ``folder``: for scratch files, empty at start."""
 
     rounds: int

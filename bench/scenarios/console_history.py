@@ -89,13 +89,13 @@ _CHATS = """
 """
 _ORDERS = """
     INSERT INTO orders (tenant_id, id, customer_id, number, status, fulfilment_status, currency,
-                        subtotal, total, paid, derived_paid, derived_version, delivery, tracking,
+                        subtotal, total, paid, derived_version, delivery, tracking,
                         created_at, confirmed_at, expires_at, is_on_credit, outstanding)
     SELECT {tenant}, id, customer, 'KB-2501-' || lpad(n::text, 6, '0'),
            CASE WHEN is_owed THEN 'confirmed' WHEN NOT is_paid THEN 'expired'
                 WHEN is_recent THEN 'paid' ELSE 'delivered' END,
            CASE WHEN is_owed OR is_sent THEN 'delivered' ELSE 'unfulfilled' END,
-           'IDR', price, price, price * is_paid::int, price * is_paid::int, 1,
+           'IDR', price, price, price * is_paid::int, 1,
            jsonb_build_object('method', 'shipping', 'address', 'Jalan ' || buyer, 'location', NULL),
            CASE WHEN is_sent THEN 'JNE ' || 8800000000 + n ELSE '' END,
            at + interval '2 minutes', at + interval '3 minutes', at + interval '1 hour', is_owed,

@@ -141,8 +141,6 @@ channels = entity_table(
     Column("lockout", Text),
     timestamp_column("lockout_until"),
     timestamp_column("deleted_at"),
-    # Unused. 0.8.0 reads it, and runs on this schema while it is being replaced.
-    Column("keeps_session", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("shut_down_at"),
     timestamp_column("shutdown_failing_since"),
     belongs_to("tenants"),

@@ -12,6 +12,14 @@ _HAD_TWINS = (
     *("variants", "order_lines", "stock_movements", "stock_losses", "price_list_prices"),
     *("orders", "order_versions"),
 )
+_DROPPED = {
+    "orders": {"derived_paid", "due_date_version"},
+    "report_facts": {"is_outdated", "lacks_summary"},
+    "alert_senders": {"down_channels", "backup_alert_at"},
+    "channels": {"keeps_session"},
+    "payment_accounts": {"uses_invoices", "has_invoice_fallback", "invoice_fallback_at"},
+}
+_FILLED = {"remitted", "transaction_at", "collected_at"}
 
 
 def migrated_columns(release, table, row):
@@ -31,8 +39,6 @@ def migrated_columns(release, table, row):
         return {"events", "version", "asked_tx", "asked_id"}
     if re.search(r"proposal\.(asked|answered|further_)", str(row)):
         return {"name", "type"}  # a renamed event or its delivery
-    if table == "payment_accounts":
-        return {"uses_invoices", "has_invoice_fallback"}  # no invoice is made any more
     if "WULAN" in str(row):  # what release 0.2 left of an erased customer
         return {"body", "refund_reason"}
     if table == "orders" and row["status"] == "draft" and row.get("replaces"):
@@ -63,12 +69,19 @@ def _merged(row):
     }
 
 
+def _bookkeeping(table, row):
+    """Columns that are gone, that get a value where they had none, or that mark work to do."""
+    empty = {name for name in _FILLED if row.get(name) is None}
+    return _DROPPED.get(table, set()) | empty | {"derived_version"}
+
+
 def changed_rows(release, before, after):
     """Return the table and content of each row of ``before`` that ``after`` lacks."""
     changed = []
     for table, rows in before.items():
         for row in _merged(rows) if table in _HAD_TWINS else rows:
-            kept = {name: row[name] for name in row.keys() - migrated_columns(release, table, row)}
+            skipped = migrated_columns(release, table, row) | _bookkeeping(table, row)
+            kept = {name: row[name] for name in row.keys() - skipped}
             if not any(kept.items() <= each.items() for each in after[table]):
                 changed.append((table, row))
     return changed

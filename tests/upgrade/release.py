@@ -33,7 +33,6 @@ from ai_platform.embedded.binaries import postgres_bin_dir
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.postgres import SUPERUSER
 from ai_platform.embedded.prepare import create_empty_database
-from commerce_agent.infrastructure.persistence.orders.tables import IS_COLLECTION_STALE
 from shared.persistence.connect import connect, connect_arguments
 from tests.support.fakes.fake_biteship import FakeBiteship
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, LlmRequest, Say, Step
@@ -323,9 +322,11 @@ class Running:
             await connection.close()
 
     async def couriers_followed(self):
-        """Wait for the sweep that replaces the credits of delivered COD orders."""
-        query = f"SELECT NOT EXISTS (SELECT FROM orders WHERE {IS_COLLECTION_STALE})"
-        await self.until_true(query)
+        """Wait for the tasks that replace the credits of delivered COD orders."""
+        await self.until_true(
+            "SELECT NOT EXISTS (SELECT FROM orders WHERE derived_version <> version"
+            " OR awaits_remittance AND NOT is_test AND courier_holds <> outstanding - uncollected)"
+        )
 
     async def settled(self):
         """Wait until only work is left that is planned for much later."""

@@ -94,13 +94,13 @@ RULES = (
                        coalesce(sum(value * CASE
                            WHEN metric = 'charges' AND key IN ('tax', 'included tax') THEN 1
                            WHEN metric = 'refunded_tax' THEN -1 END), 0) AS tax,
-                       bool_or(is_outdated) AS is_outdated
+                       count(*) > 0 AS counted
                 FROM report_facts, jsonb_array_elements(figures) AS figure (e),
                      LATERAL (SELECT e ->> 0, e ->> 1, (e ->> 2)::bigint) v (metric, key, value)
                 WHERE tenant_id = o.tenant_id AND subject_id = o.id
             ) f
             WHERE o.tenant_id = ANY(:tenants) AND o.status IN ({sql_list(PAID_STATUSES)})
-              AND o.refunds -> 'done' IS NOT NULL AND NOT f.is_outdated
+              AND o.refunds -> 'done' IS NOT NULL AND f.counted
               AND {counts_as_sale_sql("o")}
               AND o.created_at >= coalesce(t.books_since, '-infinity')
               AND (f.amount, f.tax) <> (o.total - back.amount, billed.tax - back.tax)

@@ -2,14 +2,13 @@
 
 from ai_platform.audit.rules import Rule
 from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
-from commerce_agent.infrastructure.persistence.orders.tables import IS_COLLECTION_STALE
 from shared.persistence.metadata import sql_list
 
 RULES = (
     Rule(
         name="courier-money-wrong",
         invariant="A courier's account holds exactly what is due on its delivered COD orders.",
-        query=f"""
+        query="""
             SELECT tenant_id, ARRAY['order:' || id] AS ids,
                    'has ' || outstanding || ' due and ' || courier_holds || ' with its courier;'
                    || ' entries come to ' || booked.own || ', and ' || booked.other
@@ -22,11 +21,13 @@ RULES = (
             ) booked (own, other)
             WHERE tenant_id = ANY(:tenants) AND payment_method = 'cod'
               AND (booked.own <> courier_holds OR booked.other <> 0
-                   -- a sweep follows what an earlier release wrote
-                   OR {IS_COLLECTION_STALE}
-                      AND greatest(updated_at, :since) + interval '2 minutes' + :late
-                          < platform_now())
-            """,  # noqa: S608 - constants
+                   OR (awaits_remittance AND courier_account_id IS NULL OR courier_holds
+                       <> greatest(outstanding - uncollected, 0) * awaits_remittance::int)
+                      AND NOT is_test AND derived_version = version AND NOT EXISTS (
+                          SELECT FROM queue_messages q  -- this task follows a migrated order
+                          WHERE q.tenant_id = o.tenant_id AND q.queue = 'crm_tasks'
+                            AND q.kind = 'order.expire' AND q.key = o.id::text))
+            """,
     ),
     Rule(
         name="advance-wrong",

@@ -69,7 +69,7 @@ RULES = (
         name="order-derived-wrong",
         invariant="What is stored of an order's dues, credit and reservation follows from"
         " the order.",
-        # A row that an earlier release wrote has another version until the sweep reaches it.
+        # A row that a migration has marked has another version until the sweep reaches it.
         query="""
             SELECT o.*, ARRAY['order:' || o.id] AS ids,
                    (SELECT coalesce(jsonb_agg(l ORDER BY l.position), '[]')::text

@@ -71,9 +71,11 @@ async def buys(chat_env: ChatEnv, customer: CustomerId, *, last: str) -> None:
             paid = {"account": "allocated", "amount": fee}
             await rows.money(chat_env.db, chat_env.tenant, order["id"], **paid)
         await chat_env.db.execute(
-            "UPDATE orders SET status = $2, expires_at = now() + interval '1 hour' WHERE id = $1",
+            "UPDATE orders SET status = $2, fulfilment_status = $3,"
+            " expires_at = now() + interval '1 hour' WHERE id = $1",
             order["id"],
             state,
+            state if state in ("shipped", "delivered") else "unfulfilled",
         )
 
 

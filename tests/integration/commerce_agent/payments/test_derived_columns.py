@@ -61,7 +61,7 @@ async def test_a_new_order_avoids_the_rest_of_a_part_paid_one(shop):
     assert (await placed(shop, "bank_transfer", quantity=1)).total != small.total
 
 
-async def test_the_sweep_stores_again_what_an_earlier_release_wrote(shop):
+async def test_the_sweep_stores_again_what_a_migration_has_marked(shop):
     database = shop.database
     sweeper = SqlSweeper(database)
     receivables = SqlReceivableQueries(database)
@@ -70,14 +70,14 @@ async def test_the_sweep_stores_again_what_an_earlier_release_wrote(shop):
     await pay(shop, order, 20_000)
     assert await sweeper.refresh_orders() == 0
 
-    # Its part payments change no version, and its own orders have the columns' defaults.
-    for stale in ("derived_paid = 10000", "derived_version = 0"):
-        await shop.db.execute(f"UPDATE orders SET is_on_credit = false, outstanding = 0, {stale}")
-        version = await shop.db.fetchval("SELECT version FROM orders")
+    await shop.db.execute(
+        "UPDATE orders SET is_on_credit = false, outstanding = 0, derived_version = 0"
+    )
+    version = await shop.db.fetchval("SELECT version FROM orders")
 
-        assert [await sweeper.refresh_orders() for _ in range(2)] == [1, 0]
-        assert (await receivables.list(shop.tenant_id)).total.amount == order.total.amount - 30_000
-        assert await shop.db.fetchval("SELECT version FROM orders") == version
+    assert [await sweeper.refresh_orders() for _ in range(2)] == [1, 0]
+    assert (await receivables.list(shop.tenant_id)).total.amount == order.total.amount - 30_000
+    assert await shop.db.fetchval("SELECT version FROM orders") == version
 
 
 async def test_an_unreadable_order_does_not_stop_the_sweep(shop):
@@ -89,13 +89,13 @@ async def test_an_unreadable_order_does_not_stop_the_sweep(shop):
     await shop.db.execute("UPDATE orders SET write_offs = '[]'")
 
 
-async def test_the_sweep_gives_a_due_date_to_an_order_that_release_0_4_paid(shop):
+async def test_the_sweep_gives_a_marked_order_its_due_date(shop):
     sweeper = SqlSweeper(shop.database)
     order = await placed(shop, "bank_transfer")
     await pay(shop, order, order.total.amount)
     await shop.db.execute(
         "UPDATE orders SET due_date = NULL, due_from = NULL, overdue_at = NULL,"
-        " due_date_version = version - 1, updated_at = updated_at - interval '1 hour'"
+        " derived_version = 0, updated_at = updated_at - interval '1 hour'"
     )
 
     assert [await sweeper.refresh_orders() for _ in range(2)] == [1, 0]

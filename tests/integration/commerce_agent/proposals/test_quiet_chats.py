@@ -2,7 +2,6 @@
 
 import asyncio
 import time
-from contextlib import nullcontext
 from dataclasses import replace
 from functools import partial
 
@@ -19,7 +18,6 @@ from commerce_agent.infrastructure.persistence.conversations import quiet_chats
 from commerce_agent.infrastructure.persistence.retention import SqlRetention
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from shared.kernel.audit_actor import ActorKind, AuditActor, acting_as
 from shared.kernel.clock import utc_now
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
@@ -322,13 +320,3 @@ async def test_an_imported_contact_stays_without_the_chat(env):
         await uow.commit()
     await sweep(env, 31)
     assert (await env.count("messages"), await env.count("customers")) == (0, 1)
-
-
-@pytest.mark.parametrize("by_staff", [True, False])
-async def test_a_contact_that_staff_named_during_a_rollback_stays(env, by_staff):
-    with acting_as(AuditActor(kind=ActorKind.MEMBER)) if by_staff else nullcontext():
-        async with SqlUnitOfWork(env.work.database, env.tenant) as uow:
-            await uow.tx.connection.exec_driver_sql("UPDATE customers SET name = 'Bu Ani'")
-            await uow.commit()
-    await sweep(env, 31)
-    assert (await env.count("messages"), await env.count("customers")) == (0, by_staff)

@@ -366,6 +366,14 @@ async def test_a_customer_who_paid_the_courier_is_told_of_her_refund_and_no_debt
     assert (order_fact(order).status, order_fact(order).part_paid) == ("delivered", 0)
 
 
+AS_MIGRATED = """
+    WITH collected AS (UPDATE orders SET collected_at = now() WHERE id = $1 RETURNING tenant_id, id)
+    INSERT INTO queue_messages (id, tenant_id, queue, kind, key)
+    SELECT id, tenant_id, 'crm_tasks', 'order.expire', id FROM collected
+    ON CONFLICT (tenant_id, queue, kind, key) DO UPDATE SET available_at = now()
+"""
+
+
 @pytest.mark.parametrize("has_left", [False, True])
 async def test_an_exchange_of_release_0_4_is_paid_with_the_couriers_money(boutique, shop, has_left):
     order = await on_credit(boutique, {"M": 2}, payment_method=PaymentMethod.COD)
@@ -375,11 +383,11 @@ async def test_an_exchange_of_release_0_4_is_paid_with_the_couriers_money(boutiq
         await shop.orders.ship(shop.tenant_id, replacement.id)
     # That release treated each COD order like one that is collected later.
     await shop.db.execute("UPDATE orders SET collect_later = false, version = version + 1")
+    await shop.db.execute(AS_MIGRATED, order.id)
     past = await figures_until_yesterday(shop)
     before = await past()
 
     await SqlSweeper(shop.database).refresh_orders()
-    await SqlSweeper(shop.database).restore_lost_work()
     await shop.work()
 
     assert (await fresh(shop, order)).courier_holds == order.total.amount

@@ -122,14 +122,3 @@ async def test_what_an_earlier_lowered_refund_left_still_adds_up(store):
 
     assert [each[1] for each in await store.cash()] == [96_640, -86_286, -12_000, -13_714]
     assert await store.state(order) == ("refunded", 0, 0)
-
-
-async def test_a_fee_that_only_its_order_names_counts_too(store):
-    order, _ = await store.remitted()
-    await store.db.execute(
-        "UPDATE payments SET kept_fees = '{}' WHERE tenant_id = $1", store.shop.id
-    )
-
-    payment = await store.post(f"/orders/{order['id']}/refund")
-
-    assert payment["refunded"] == rupiah(112_000)

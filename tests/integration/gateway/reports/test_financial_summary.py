@@ -32,12 +32,6 @@ from tests.support.money.debts import old_debt, tab
 
 FEBRUARY = "?from=2026-02-01&to=2026-02-28"
 MARCH = "?from=2026-03-01&to=2026-03-31"
-AS_RELEASE_0_7 = (
-    """UPDATE report_facts SET lacks_summary = DEFAULT, figures = jsonb_path_query_array(
-        figures, 'strict $[*] ? (!(@[0] starts with "summary"))') WHERE tenant_id = $1""",
-    "DELETE FROM report_facts WHERE tenant_id = $1 AND figures = '[]'",
-    "DELETE FROM report_totals WHERE tenant_id = $1 AND metric LIKE 'summary%'",
-)
 
 
 @pytest_asyncio.fixture(loop_scope="session", autouse=True)
@@ -218,16 +212,6 @@ async def test_a_first_cost_applies_to_the_earlier_sales(shirts, http, owner, ga
     reader = await a_key(gateway_db, shop, "reports:read")
     without_costs = (await shirts.ask("GET", "/reports/summary", None, reader)).json()
     assert (without_costs["turnover"], without_costs["profit"]) == (idr(40_000), None)
-
-
-async def test_facts_of_an_earlier_release_are_counted_again(shirts, http, owner, gateway_db):
-    await shirts.shipped(M=1)
-    await old_debt(shirts, 40_000)
-    wanted = await summary_of(http, owner)
-    for statement in AS_RELEASE_0_7:
-        await gateway_db.execute(statement, shirts.shop.id)
-
-    assert await summary_of(http, owner) == wanted
 
 
 async def test_the_pdf_is_one_page_with_the_same_figures(shirts, record, http, owner):

@@ -479,15 +479,3 @@ async def test_an_upgrade_keeps_earlier_days_and_nets_what_comes_back_later(
 
     await shirts.refund(order)
     assert await shirts.ranking("top-products", "units") == []
-
-
-async def test_facts_that_the_previous_release_wrote_are_computed_again(shirts, gateway_db, shop):
-    await shirts.paid(M=1)
-    await shirts.profits()
-    for change in (
-        "UPDATE report_facts SET figures = '[]', is_outdated = DEFAULT",
-        "DELETE FROM report_totals",
-    ):
-        await gateway_db.execute(f"{change} WHERE tenant_id = $1", shop.id)
-
-    assert await shirts.profits() == (40_000, 40_000)

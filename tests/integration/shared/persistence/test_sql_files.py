@@ -93,7 +93,6 @@ def test_the_files_list_the_statuses_that_order_status_does():
 
     assert {name: lists for name, lists in found.items() if lists} == {
         "orders_follow_the_graph": [set(TO_FULFIL_STATUSES), paid],
-        "orders_follow_status": [paid - {OrderStatus.PAID}],
         "record_sale": [paid],
         "follow_up_obstacle": [{status for status in OrderStatus if status.is_final}],
     }

@@ -39,7 +39,6 @@ async def the_reports_count_tax_that_the_order_does_not_have(story: Story) -> se
         subject_id=story.order,
         day=story.began.date(),
         figures=[["order_totals", "IDR", total], ["charges", "tax", 1]],
-        is_outdated=False,
     )
     return {f"order:{story.order}"}
 

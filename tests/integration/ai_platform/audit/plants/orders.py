@@ -26,9 +26,7 @@ async def a_charge_was_changed(story: Story) -> set[str]:
 
 @plant("order-derived-wrong")
 async def it_is_stored_as_on_credit_although_it_is_paid(story: Story) -> set[str]:
-    await story.db.execute(
-        "UPDATE orders SET is_on_credit = true, derived_version = version, derived_paid = paid"
-    )
+    await story.db.execute("UPDATE orders SET is_on_credit = true, derived_version = version")
     return {f"order:{story.order}"}
 
 

@@ -337,7 +337,7 @@ async def _pay_orders(
 
 
 async def _reverse_part(uow: UnitOfWork, receipt: Payment, *, reason: str, actor: str) -> None:
-    if receipt.status is PaymentStatus.REVERSED:  # by an earlier release, after a rollback
+    if receipt.status is PaymentStatus.REVERSED:  # an old one may have been reversed by itself
         return
     if receipt.status is not PaymentStatus.PAID:
         order = await uow.orders.get(receipt.order_id)

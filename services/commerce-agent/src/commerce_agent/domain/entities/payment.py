@@ -98,12 +98,12 @@ class Payment(PaymentAttempt):
     """The fee that a courier or a bank kept, by order."""
     borne_fees: Mapping[OrderId, int] = field(default_factory=dict)
     """The fees that `bear_fee` has moved from `kept_fees` into the balance."""
-    remitted: Mapping[OrderId, int] | None = field(default_factory=dict)
-    """The couriers' debts that it settled, by order. Releases up to 0.4.0 left ``None``."""
+    remitted: Mapping[OrderId, int] = field(default_factory=dict)
+    """The couriers' debts that it settled, by order."""
     advances: Mapping[OrderId, int] = field(default_factory=dict)
     """The parts of `Balance.advanced`, by order."""
     payouts: tuple[Payout, ...] = ()
-    """The refunds that staff paid themselves. Releases up to 0.3.0 did not list them."""
+    """The refunds that staff paid themselves. The oldest have only their sum, in `by_hand`."""
     keeps_unapplied: bool = False
     """True if staff keep its unapplied money for the customer, so that nobody has to return it."""
     _postings: list[Posting] = field(default_factory=list, init=False, repr=False)
@@ -274,7 +274,7 @@ class Payment(PaymentAttempt):
     def order_ids(self) -> set[OrderId]:
         """The orders that a change of this payment can concern."""
         refunded = (part.order_id for payout in self.payouts for part in payout.parts)
-        by_order = (self.moved, self.kept_fees, self.borne_fees, self.advances, self.remitted or {})
+        by_order = (self.moved, self.kept_fees, self.borne_fees, self.advances, self.remitted)
         return {self.order_id, *refunded}.union(*by_order)
 
     @property
@@ -360,7 +360,7 @@ class Payment(PaymentAttempt):
         if not fee or leaving < self.applied.get(order_id, 0):
             return 0
         self.move_fee(order_id, fee, order_id, actor=actor)
-        if self.status is PaymentStatus.REFUNDED:  # an earlier release left the fee out
+        if self.status is PaymentStatus.REFUNDED:  # its refund left the fee out
             self.status = PaymentStatus.PARTLY_REFUNDED
         return fee
 

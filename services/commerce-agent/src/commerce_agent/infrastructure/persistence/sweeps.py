@@ -43,7 +43,6 @@ from commerce_agent.infrastructure.persistence.conversations.outbound_messages i
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
 from commerce_agent.infrastructure.persistence.orders.stale import STALE_ORDERS, derive_again
-from commerce_agent.infrastructure.persistence.orders.tables import IS_COLLECTION_STALE
 from commerce_agent.infrastructure.persistence.reports.totals import (
     CHANGES_PER_BATCH,
     SqlReportTotals,
@@ -116,13 +115,6 @@ _EXPIRED_RESERVATIONS = text(
     WHERE o.status = 'confirmed' AND o.expires_at < platform_now() - interval '30 seconds'
       AND {_has_no_task("o", "'order.expire'")}
     ORDER BY o.tenant_id, o.expires_at LIMIT :max_rows
-    """
-)
-_STALE_COLLECTIONS = text(
-    f"""
-    SELECT o.tenant_id, o.id, o.expires_at FROM orders o
-    WHERE {IS_COLLECTION_STALE} AND derived_version = version AND derived_paid = paid
-    ORDER BY o.tenant_id, o.id LIMIT :max_rows
     """
 )
 _PAYMENTS = text(
@@ -310,7 +302,6 @@ _CHANNELS_TO_REPAIR = text(
     " WHERE (c.kind = ANY(:kinds) OR c.heard_until IS NOT NULL) AND c.active"
     " AND t.status = 'active' ORDER BY c.tenant_id, c.id"
 ).bindparams(kinds=kinds_with(lambda channel: channel.history))
-_ORDER_TIMERS = text(f"({_EXPIRED_RESERVATIONS.text}) UNION ALL ({_STALE_COLLECTIONS.text})")
 
 _TaskOf: TypeAlias = Callable[[Row[Any]], Task]
 _LOST_WORK: Final[Sequence[tuple[Executable, _TaskOf]]] = (
@@ -318,7 +309,7 @@ _LOST_WORK: Final[Sequence[tuple[Executable, _TaskOf]]] = (
     (_TURNS, lambda row: turn_task(row.id)),
     (_SENDS, lambda row: send_task(row.id, row.conversation_id, row.seq)),
     (_CALLBACKS, lambda row: webhook_delivery_task(row.job_id, row.id)),
-    (_ORDER_TIMERS, expiry_task),
+    (_EXPIRED_RESERVATIONS, expiry_task),
     (_PAYMENTS, lambda row: check_task(row.id)),
     (_UNSEARCHED_CREDITS, lambda _: bank_candidates_task()),
     (_SHIPMENTS, lambda row: shipment_task(row.id)),
@@ -337,8 +328,8 @@ class SqlSweeper:
     async def restore_lost_work(self) -> int:
         """Recreate lost tasks and return how many were found.
 
-        Covers inbox events, turns, sends, webhook deliveries, stock reservations, couriers'
-        money, payment checks, bank lines, shipments, broadcasts, and ticket and chat timers.
+        Covers inbox events, turns, sends, webhook deliveries, stock reservations, payment checks,
+        bank lines, shipments, broadcasts, and ticket and chat timers.
         """
         return sum([await self._enqueue_found(*each) for each in _LOST_WORK])
 

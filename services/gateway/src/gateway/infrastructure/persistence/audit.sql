@@ -151,7 +151,7 @@ CREATE TRIGGER audit_payment_account AFTER INSERT OR DELETE OR UPDATE ON payment
 FOR EACH ROW EXECUTE FUNCTION audit_row(
     'payment_account', 'name',
     'name provider is_production active is_default simulated_only fee fee_basis_points',
-    'tenant_id id version created_at has_invoice_fallback invoice_fallback_at uses_invoices needs_setup');
+    'tenant_id id version created_at needs_setup');
 
 CREATE TRIGGER audit_bank_feed AFTER INSERT OR DELETE OR UPDATE ON bank_feeds
 FOR EACH ROW EXECUTE FUNCTION audit_row(
@@ -276,7 +276,7 @@ FOR EACH ROW EXECUTE FUNCTION audit_row(
     ' first_linked_at mode_offer_dismissed greeting_text away_text'
     ' heard_until reconnected_at history_grew_at'
     ' presence_due_at presence_tried_since online_since'
-    ' lockout lockout_until keeps_session shut_down_at shutdown_failing_since');
+    ' lockout lockout_until shut_down_at shutdown_failing_since');
 
 -- Record an event of a member's account. Arguments: the action, and the column with the member's
 -- id.

@@ -89,7 +89,7 @@ class ReservationExpiry:
             order = await uow.orders.find(OrderId(UUID(claim.key)))
             at = await uow.now()
             if order is not None:
-                await follow_collection(uow, order)  # an earlier release may have changed it
+                await follow_collection(uow, order)  # a migration queues this task to have it done
                 await _wait_for_restore_review(uow, order)
                 waits_for_number = is_waiting(await unheard_since(uow, order), at)
                 await reserve_for_unmatched(uow, order, at=at)

@@ -119,19 +119,8 @@ async def end_payment_requests(uow: UnitOfWork, order: Order, at: datetime) -> N
 
 async def paying_receipts(uow: UnitOfWork, order: Order) -> list[Payment]:
     """Return the receipts that hold what the customer has paid for an order."""
-    await note_kept_fees(uow, order)
     receipts = await uow.payments.receipts_of(order.id)
     return [each for each in receipts if each.status.has_money and order.id in each.gross_applied]
-
-
-async def note_kept_fees(uow: UnitOfWork, order: Order) -> None:
-    """Put a fee on its receipt. Release 0.3.0, during an upgrade, notes it only on the order."""
-    receipts = await uow.payments.receipts_of(order.id)
-    recorded = [each for each in receipts if each.status.has_money and each.is_recorded]
-    is_noted = sum(each.kept_fees.get(order.id, 0) for each in recorded) == order.kept_fee
-    if not is_noted and (order.paid or order.status.is_paid):
-        for each in recorded:
-            each.record_kept_fees({order.id: order.kept_fee if each is recorded[-1] else 0})
 
 
 def bear_fee(receipt: Payment, order: Order, leaving: int, *, actor: str, at: datetime) -> None:

@@ -15,7 +15,6 @@ from commerce_agent.application.services.notifications.undone import drop_undone
 from commerce_agent.application.services.payments.applications import (
     close_outdated_links,
     lock_orders,
-    note_kept_fees,
     reopen_order,
     undo_repayments,
     withdraw_from_orders,
@@ -106,9 +105,7 @@ async def find_reversible(
     receipts = await uow.payments.receipts_of(order_id)
     if payment_id is None:
         named = [
-            each
-            for each in receipts
-            if order_id in (each.order_id, *each.applied, *(each.remitted or ()))
+            each for each in receipts if order_id in (each.order_id, *each.applied, *each.remitted)
         ]
     elif not (named := [each for each in receipts if each.id == payment_id]):
         raise PaymentNotFound
@@ -138,7 +135,6 @@ async def reverse_receipt(
     balance = payment.balance
     at = await uow.now()
     for order in orders.values():
-        await note_kept_fees(uow, order)
         borne = payment.borne_fees.get(order.id, 0)
         order.drop_fee(payment.kept_fees.get(order.id, 0) + borne, borne=borne, at=at)
         await restore_kept_shipping(uow, order)

@@ -16,7 +16,6 @@ from commerce_agent.application.services.bank_lines.links.entries import link_re
 from commerce_agent.application.services.payments.applications import (
     bear_fee,
     lock_orders,
-    note_kept_fees,
     paying_receipts,
 )
 from commerce_agent.application.services.payments.cod.advances import advance
@@ -175,8 +174,6 @@ async def refund_receipt(
     """
     orders = await lock_orders(uow, payment.gross_applied)
     at = await uow.now()
-    for order in orders.values():
-        await note_kept_fees(uow, order)
     applied = {
         paid_order_id: amount
         for paid_order_id, amount in payment.gross_applied.items()

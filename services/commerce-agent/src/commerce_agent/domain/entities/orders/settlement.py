@@ -602,10 +602,6 @@ class Settlement(OrderState):
     def assign_courier_account(self, account_id: MoneyAccountId) -> None:
         self.courier_account_id = account_id
 
-    def record_collection(self, *, at: datetime) -> None:
-        """Note when the courier took the money of a parcel that is already delivered."""
-        self.collected_at = at
-
     def record_courier_holds(self, amount: int) -> None:
         """Note what the courier's account has now been charged for this order."""
         self.courier_holds = amount

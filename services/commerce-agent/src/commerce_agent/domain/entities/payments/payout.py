@@ -70,4 +70,4 @@ class RefundedMoney:
     amount: int
     order_id: OrderId | None = None
     payout: Payout | None = None
-    """``None`` for the refunds of releases up to 0.3.0, which did not list them."""
+    """``None`` for refunds of which only the sum was stored."""

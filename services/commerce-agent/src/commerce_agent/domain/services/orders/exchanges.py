@@ -310,7 +310,7 @@ def _price_to_cover(cost: _Cost) -> Exact:
         return line.unit_price.amount
 
     per_step = Fraction(cost.goods - line.counted_extras.amount) / Fraction(line.quantity)
-    if line.is_in_whole_steps:  # so that it stays a line that release 0.6.0 can read
+    if line.is_in_whole_steps:  # so that its price gets no decimals
         return ceil(per_step)
     whole_price = Money(ceil(per_step * line.unit.steps), line.unit_price.currency)
     return line.unit.step_price(whole_price).amount

@@ -22,7 +22,7 @@ class Remittance:
 def trace_remittance(payment: Payment, orders: Mapping[OrderId, Order]) -> Remittance:
     """Follow a receipt's money. It has no refunds, and ``orders`` are all that it concerns."""
     held = payment.gross_applied
-    remitted = _remitted(payment, orders)
+    remitted = payment.remitted
     others = Counter[OrderId | None]()
     for order_id in sorted(held, key=lambda key: not orders[key].adjustments.exchange_of):
         others[order_id] = held[order_id] - remitted.get(order_id, 0)
@@ -40,17 +40,3 @@ def trace_remittance(payment: Payment, orders: Mapping[OrderId, Order]) -> Remit
         if parts:
             passed_on[order_id] = parts
     return Remittance(passed_on, +others)
-
-
-def _remitted(payment: Payment, orders: Mapping[OrderId, Order]) -> Mapping[OrderId, int]:
-    """Return `Payment.remitted`, or what stands for it on a receipt of an earlier release."""
-    if payment.remitted is not None:
-        return payment.remitted
-    held = payment.gross_applied
-    entered = {key: held[key] for key in held if not orders[key].adjustments.exchange_of}
-    entered.pop(payment.order_id, None)
-    fees = sum(payment.kept_fees.values()) + sum(payment.borne_fees.values())
-    entered[payment.order_id] = payment.amount.amount + fees - sum(entered.values())
-    # Releases up to 0.3.0 did not mark remittances.
-    is_deposit = not payment.is_remittance and orders[payment.order_id].deposit > 0
-    return {key: n for key, n in entered.items() if orders[key].is_sent_cod and not is_deposit}

@@ -25,8 +25,6 @@ alert_senders = tenant_table(
     Column("vapid_key_ciphertext", LargeBinary, nullable=False),
     Column("seen_tx", Xid8, nullable=False),
     Column("seen_id", UUID, nullable=False),
-    Column("down_channels", ARRAY(UUID), nullable=False, server_default=text("'{}'")),
-    timestamp_column("backup_alert_at"),
     Column("health_alerts", JSONB, nullable=False, server_default=text("'{}'")),
     Column("work_alerts", JSONB, nullable=False, server_default=text("'{}'")),
     timestamp_column("work_since", now=True),
@@ -37,7 +35,7 @@ alert_senders = tenant_table(
 """One row per shop that uses alerts.
 
 ``seen_tx`` and ``seen_id`` are the cursor of the last dispatched event. ``health_alerts`` and
-``outages`` hold its `HealthLog`. Only 0.3.0 uses ``down_channels`` and ``backup_alert_at``.
+``outages`` hold its `HealthLog`.
 
 ``work_alerts`` holds the last alert of each item of open work, and ``work_check_at`` the time at
 which the next becomes overdue. What opened or was due before ``work_since`` causes no alert.

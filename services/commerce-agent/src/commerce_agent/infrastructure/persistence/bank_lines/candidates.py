@@ -94,7 +94,7 @@ _RECEIPTS: Final = """
                     ELSE nullif(customer_id, '{walk_in}') END AS payer_id,
                (SELECT name FROM customers
                 WHERE tenant_id = :tenant AND id = customer_id AND NOT is_remitted) AS payer
-        FROM orders, coalesce(p.remitted <> '{{}}', p.is_remittance) is_remitted
+        FROM orders, LATERAL (SELECT p.remitted <> '{{}}') debts (is_remitted)
         WHERE tenant_id = :tenant AND id = p.order_id OFFSET 0
     ) o, LATERAL (
         SELECT transaction_at FROM ledger_entries

@@ -45,14 +45,7 @@ def _to_row(channel: Channel) -> Row:
     return to_row(
         channel,
         channels,
-        but=(
-            "next_send_at",
-            "history_watermark",
-            "restored_at",
-            "gap_repair",
-            "created_at",
-            "keeps_session",
-        ),
+        but=("next_send_at", "history_watermark", "restored_at", "gap_repair", "created_at"),
         kind=channel.kind.value,
         state=channel.state.value,
         ai_mode=channel.ai_mode and channel.ai_mode.value,

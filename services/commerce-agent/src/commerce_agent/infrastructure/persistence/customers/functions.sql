@@ -91,15 +91,3 @@ LANGUAGE sql AS $$
         SELECT reply_id FROM sends WHERE tenant_id = p_tenant AND conversation_id = p_conversation
         GROUP BY reply_id HAVING bool_and(state = 'cancelled'));
 $$;
-
--- After a rollback, 0.6.0 renames contacts but ignores the column. A chat has no actor.
-CREATE FUNCTION mark_contact_entered() RETURNS trigger LANGUAGE plpgsql AS $$
-BEGIN
-    NEW.is_from_chat = false;
-    RETURN NEW;
-END $$;
-
-CREATE TRIGGER mark_contact_entered BEFORE UPDATE OF name ON customers
-FOR EACH ROW WHEN (NEW.name IS DISTINCT FROM OLD.name
-                   AND current_setting('app.actor', true) <> '')
-EXECUTE FUNCTION mark_contact_entered();

@@ -25,8 +25,7 @@ LANGUAGE sql AS $$
     ON CONFLICT DO NOTHING
 $$;
 
--- A trigger, so that it also serves an earlier release that runs during an upgrade. It runs at
--- commit, when the ledger has the payment.
+-- It runs at commit, when the ledger has the payment.
 CREATE FUNCTION record_collection_fees() RETURNS trigger
 LANGUAGE plpgsql AS $$
 BEGIN
@@ -40,7 +39,6 @@ DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (OLD.write_offs <> NEW.write_off
 EXECUTE FUNCTION record_collection_fees();
 
 -- Bring a booking's entries to what it costs now: nothing until it succeeds, or once it is undone.
--- A trigger, so that it also serves an earlier release after a rollback.
 CREATE FUNCTION record_courier_charge() RETURNS trigger
 LANGUAGE plpgsql AS $$
 BEGIN

@@ -43,7 +43,7 @@ LANGUAGE sql AS $$
     WHERE known.name <> excluded.name OR known.is_hidden AND NOT excluded.is_hidden
 $$;
 
--- Triggers, so that they also serve an earlier release after a rollback.
+-- Open the money account of a shop's setting, a courier's balance or a payment provider.
 CREATE FUNCTION open_money_accounts() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
 BEGIN

@@ -11,7 +11,6 @@ from commerce_agent.infrastructure.persistence.base.identity_map import Row
 
 
 def derived_values(order: Order) -> Row:
-    """Return the derived columns, and the ``paid`` for which they hold."""
     return {
         "due_now": order.due_now.amount,
         "outstanding": order.outstanding.amount,
@@ -21,5 +20,4 @@ def derived_values(order: Order) -> Row:
         "awaits_remittance": order.awaits_remittance,
         "awaits_deposit": stage_of(order) is Stage.AWAITING_DEPOSIT,
         "holds_stock": order.holds_stock,
-        "derived_paid": order.paid,
     }

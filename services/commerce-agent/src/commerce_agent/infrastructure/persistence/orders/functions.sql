@@ -50,25 +50,7 @@ $$;
 CREATE TRIGGER orders_follow_the_graph BEFORE INSERT OR UPDATE OF status ON orders
 FOR EACH ROW EXECUTE FUNCTION orders_follow_the_graph();
 
--- Keep the fulfilment status in step for release 0.1.0, which may run during an upgrade and sets
--- only the status.
-CREATE FUNCTION orders_follow_status() RETURNS trigger
-LANGUAGE plpgsql AS $$
-BEGIN
-    IF NEW.status IN ('processing', 'shipped', 'delivered') THEN
-        NEW.fulfilment_status := NEW.status;
-    ELSIF NEW.status = 'confirmed' AND NEW.payment_method IS NULL AND NEW.due_at IS NULL THEN
-        NEW.fulfilment_status := 'unfulfilled';
-    END IF;
-    RETURN NEW;
-END
-$$;
-
-CREATE TRIGGER orders_follow_status BEFORE UPDATE OF status ON orders
-FOR EACH ROW EXECUTE FUNCTION orders_follow_status();
-
--- Store when the goods were marked as shipped or handed over. An undo clears it. Its name makes it
--- run after orders_follow_status.
+-- Store when the goods were marked as shipped or handed over. An undo clears it.
 CREATE FUNCTION mark_departure() RETURNS trigger
 LANGUAGE plpgsql AS $$
 BEGIN

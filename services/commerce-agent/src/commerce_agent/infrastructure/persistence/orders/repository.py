@@ -116,8 +116,8 @@ _LOCK_TOTALS = text(
 ).bindparams(bindparam("tenant", type_=Text))
 _NEEDS_PROOF = orders.c.payment_method.in_([m.value for m in PaymentMethod if m.needs_proof])
 _WRITTEN_ELSEWHERE = (
-    *("customer_id", "currency", "paid", "earlier_bills", "marked_left_at"),
-    *("derived_version", "due_date_version", "created_at", "updated_at"),
+    *("customer_id", "currency", "earlier_bills", "marked_left_at"),
+    *("derived_version", "created_at", "updated_at"),
 )
 
 _WITH_SIBLING = text(
@@ -381,6 +381,7 @@ class SqlOrderRepository(TenantStore):
     async def _insert(self, order: Order) -> None:
         row = _to_row(order)
         lines = row.pop("lines")
+        del row["paid"]
         # A customer has only one draft. So that their basket can stay, an order beside it is the
         # walk-in customer's until it is confirmed.
         customer_id = WALK_IN if order.is_beside_basket else order.customer_id
@@ -393,7 +394,6 @@ class SqlOrderRepository(TenantStore):
                 created_at=order.created_at,
                 version=order.version,
                 derived_version=order.version,
-                due_date_version=order.version,
                 **row,
             )
         )
@@ -413,13 +413,14 @@ class SqlOrderRepository(TenantStore):
             # An unpaid order's credits can be taken back, and an earlier sale keeps them.
             await close_bill(self._connection, order, stays_sold=False)
 
-        own = {name: value for name, value in changes.items() if name != "lines"}
+        # The ledger's trigger writes `paid`, but a change of it is a new version too.
+        own = {name: value for name, value in changes.items() if name not in ("lines", "paid")}
         if order.is_beside_basket and "confirmed_at" in changes:
             own["customer_id"] = order.customer_id
         # All of them, because those of the loaded row may have been stale.
         own |= derived_values(order) | {"derived_version": order.version + 1}
         await refresh_due_date(self._connection, order, changed_at=func.platform_now())
-        own |= due_date_row(order.due_date) | {"due_date_version": order.version + 1}
+        own |= due_date_row(order.due_date)
         await self._write_changes(orders, order, own | {"updated_at": func.platform_now()})
         if "lines" in changes:
             await self._write_lines(order, changes["lines"], before=before["lines"])

@@ -1,7 +1,4 @@
-"""The rules of `SaleKind` as SQL conditions.
-
-They read only columns that every release writes, so they hold for rows from after a rollback.
-"""
+"""The rules of `SaleKind` as SQL conditions."""
 
 from collections.abc import Callable
 from itertools import dropwhile

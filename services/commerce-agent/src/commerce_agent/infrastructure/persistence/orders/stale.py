@@ -1,7 +1,4 @@
-"""Stores an order's derived columns again after a write that did not maintain them.
-
-Releases up to 0.4.0 write such rows during an upgrade or after a rollback.
-"""
+"""Stores an order's derived columns again, after a migration or an erasure has changed it."""
 
 from typing import Final
 
@@ -32,14 +29,13 @@ async def derive_again(connection: AsyncConnection, tenant_id: TenantId, order_i
     own = (orders.c.tenant_id == tenant_id, orders.c.id == order_id)
     query = select(orders).where(*own).with_for_update(skip_locked=True)
     changed_at = select(orders.c.updated_at).where(*own).scalar_subquery()
-    found = []
     try:
-        for order in await read_orders(connection, tenant_id, query):
-            await refresh_due_date(connection, order, changed_at=changed_at)
-            found.append(derived_values(order) | due_date_row(order.due_date))
+        if not (found := await read_orders(connection, tenant_id, query)):
+            return
+        await refresh_due_date(connection, found[0], changed_at=changed_at)
+        values = derived_values(found[0]) | due_date_row(found[0].due_date)
     except Invalid, ValueError, TypeError, KeyError:  # the audit reports it from now on
         log.error("order_unreadable", tenant_id=str(tenant_id), order_id=str(order_id))
-        found = [{"derived_paid": orders.c.paid}]
-    for values in found:
-        values |= {"derived_version": orders.c.version, "due_date_version": orders.c.version}
-        await connection.execute(update(orders).where(*own).values(**values))
+        values = {}
+    change = update(orders).where(*own).values(derived_version=orders.c.version, **values)
+    await connection.execute(change)

@@ -14,11 +14,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID
 
-from commerce_agent.domain.value_objects.order_status import (
-    IN_PROGRESS_STATUSES,
-    OPEN_STATUSES,
-    OrderStatus,
-)
+from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES, OrderStatus
 from shared.channels.waiting_sql import AWAITS_APPROVAL, HAS_WAITING_DEAL, HAS_WAITING_REQUEST
 from shared.persistence.metadata import (
     EXACT,
@@ -29,25 +25,14 @@ from shared.persistence.metadata import (
     timestamp_column,
 )
 
-_IS_OPEN = f"status in ({sql_list(OPEN_STATUSES)})"
-IS_STALE = (
-    "derived_version <> version or derived_paid <> paid"
-    f" or due_date_version <> version and (due_date is not null or {_IS_OPEN})"
-)
-"""True for an order that has changed since its derived columns or its due date were written."""
+IS_STALE = "derived_version <> version"
+"""True for an order that SQL has changed since its derived columns and due date were written."""
 IS_UNPAID = "outstanding > 0"
 HAS_RECIPIENT = "(delivery ->> 'recipient_name') <> '' or (delivery ->> 'recipient_phone') <> ''"
 HAS_PAYMENT_QUESTION = "status = 'confirmed' and payment_question_at is not null"
 IS_UNDELIVERED = (
     f"status in ({sql_list(IN_PROGRESS_STATUSES)}) and fulfilment_status <> 'delivered'"
 )
-IS_COLLECTION_STALE = (
-    # The first condition follows from the last, which the planner cannot estimate.
-    "(awaits_remittance or courier_holds > 0) and not is_test"
-    " and (awaits_remittance and courier_account_id is null or courier_holds <>"
-    " case when awaits_remittance then greatest(outstanding - uncollected, 0) else 0 end)"
-)
-"""True for an order that a release up to 0.4.0 changed without its courier's account."""
 
 orders = entity_table(
     "orders",
@@ -120,7 +105,6 @@ orders = entity_table(
     timestamp_column("due_date"),
     timestamp_column("due_from"),
     timestamp_column("overdue_at"),
-    Column("due_date_version", Integer, nullable=False, server_default="0"),
     Column("due_now", BigInteger, nullable=False, server_default=text("0")),
     Column("outstanding", BigInteger, nullable=False, server_default=text("0")),
     Column("earlier_dues", ARRAY(BigInteger), nullable=False, server_default="{}"),
@@ -129,7 +113,6 @@ orders = entity_table(
     Column("awaits_remittance", Boolean, nullable=False, server_default="false"),
     Column("awaits_deposit", Boolean, nullable=False, server_default="false"),
     Column("holds_stock", Boolean, nullable=False, server_default="false"),
-    Column("derived_paid", BigInteger, nullable=False, server_default=text("0")),
     Column("derived_version", Integer, nullable=False, server_default="0"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
@@ -204,9 +187,6 @@ orders = entity_table(
         "collected_at",
         postgresql_where=text("courier_holds > 0"),
     ),
-    Index(
-        "ix_orders_stale_collections", "tenant_id", "id", postgresql_where=text(IS_COLLECTION_STALE)
-    ),
     Index("ix_orders_with_recipient", "tenant_id", postgresql_where=text(HAS_RECIPIENT)),
     Index("ix_orders_waiting_deals", "tenant_id", postgresql_where=text(HAS_WAITING_DEAL)),
     Index("ix_orders_approvals", "tenant_id", postgresql_where=text(AWAITS_APPROVAL)),
@@ -221,15 +201,13 @@ orders = entity_table(
     Index("ix_orders_holds", "expires_at", postgresql_where=text("status = 'confirmed'")),
 )
 """Orders. The trigger ``orders_follow_the_graph`` enforces the `OrderStatus` transitions, and
-``orders_add_up`` checks ``subtotal`` against the lines at commit. ``orders_follow_status`` keeps
-``fulfilment_status`` in step for writers that set only ``status``.
+``orders_add_up`` checks ``subtotal`` against the lines at commit.
 
 ``asked_in`` is the reply that asks the customer to confirm the recap. Only the ledger's trigger
 writes ``paid``. Only the reports read ``earlier_bills``: what was sold before each correction.
 The trigger ``mark_departure`` writes ``marked_left_at``, which `LEFT_AT` reads.
-The columns from ``due_now`` to ``derived_version`` come from `derived_values`.
-``due_date``, ``due_from`` and ``overdue_at`` hold the `DueDate`. They have a version of their own,
-because release 0.4.0 advances ``derived_version`` without writing them.
+The columns from ``due_now`` to ``holds_stock`` come from `derived_values`.
+``due_date``, ``due_from`` and ``overdue_at`` hold the `DueDate`.
 """
 
 order_lines = tenant_table(
@@ -273,7 +251,7 @@ order_lines = tenant_table(
 A custom line has its id in ``custom_id`` and no ``variant_id``, so no join finds it a variant.
 
 Only the reports read ``cost``, the variant's unit cost when the order was placed, and ``net``, its
-`Share.net`. Orders of earlier releases have neither.
+`Share.net`. Both are null in a basket, and where they were never recorded.
 """
 LINE_AMOUNT = "coalesce(amount, CAST(unit_price * quantity AS bigint))"
 """``amount`` is stored only if it is not that of a whole price and a whole quantity."""

@@ -64,18 +64,8 @@ class SqlPaymentAccountRepository(OneRowRepository[PaymentAccount]):
 
 
 def _to_row(account: PaymentAccount) -> Row:
-    return to_row(
-        account,
-        payment_accounts,
-        but=(
-            "created_at",
-            "needs_setup",
-            "uses_invoices",
-            "has_invoice_fallback",
-            "invoice_fallback_at",
-        ),
-        provider=account.provider.value,
-    )
+    but = ("created_at", "needs_setup")
+    return to_row(account, payment_accounts, but=but, provider=account.provider.value)
 
 
 def _to_account(row: Mapping[Any, Any]) -> PaymentAccount:

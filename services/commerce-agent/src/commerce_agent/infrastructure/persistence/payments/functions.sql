@@ -88,7 +88,7 @@ CREATE CONSTRAINT TRIGGER payments_add_up
 AFTER UPDATE OF captured, refunded, allocated, unapplied ON payments
 DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION ledger_adds_up();
 
--- Keep each order's sum of applied money, also for an earlier release that runs during an upgrade.
+-- Keep each order's sum of applied money.
 -- Under row-level security a bare coalesce would use no index.
 CREATE FUNCTION ledger_pays_orders() RETURNS trigger
 LANGUAGE plpgsql AS $$

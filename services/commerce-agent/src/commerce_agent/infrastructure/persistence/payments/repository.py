@@ -33,7 +33,7 @@ from shared.kernel.money import Money
 from shared.persistence.mapping import from_row, to_row
 
 _PAYOUTS = TypeAdapter(tuple[Payout, ...])
-_BY_ORDER = ("moved", "kept_fees", "borne_fees", "advances")
+_BY_ORDER = ("moved", "kept_fees", "borne_fees", "advances", "remitted")
 _LOCK_TRANSACTION = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('transaction ' || :tenant || ' ' || :id, 0))"
 )
@@ -256,7 +256,6 @@ def _to_row(payment: Payment) -> Row:
         unapplied=balance.unapplied,
         borne=balance.borne,
         advanced=balance.advanced,
-        remitted=payment.remitted and _amounts_row(payment.remitted),
     )
 
 
@@ -281,7 +280,6 @@ def to_payment(row: Mapping[Any, Any]) -> Payment:
         and ReportedSettlement(row["unconfirmed_id"], row["unconfirmed_at"]),
         paid_ids=tuple(row["paid_ids"]),
         **{name: _to_amounts(row[name]) for name in _BY_ORDER},
-        remitted=row["remitted"] and _to_amounts(row["remitted"]),
         payouts=_PAYOUTS.validate_python(row["payouts"]),
         balance=from_row(Balance, row, currency=row["paid_currency"]),
     )

@@ -33,10 +33,6 @@ payment_accounts = entity_table(
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("is_default", Boolean, nullable=False, server_default=text("false")),
     Column("needs_setup", Boolean, nullable=False, server_default=text("false")),
-    # Unused. 0.8.0 reads these three, and runs on this schema while it is being replaced.
-    Column("uses_invoices", Boolean, nullable=False, server_default=text("false")),
-    Column("has_invoice_fallback", Boolean, nullable=False, server_default=text("true")),
-    timestamp_column("invoice_fallback_at"),
     Column("simulated_only", Boolean, nullable=False, server_default=text("false")),
     Column("fee", BigInteger, nullable=False, server_default="0"),
     Column("fee_basis_points", Integer, nullable=False, server_default="0"),
@@ -108,7 +104,7 @@ payments = entity_table(
     Column("borne_fees", JSONB, nullable=False, server_default=text("'{}'")),
     Column("advanced", BigInteger, nullable=False, server_default="0"),
     Column("advances", JSONB, nullable=False, server_default=text("'{}'")),
-    Column("remitted", JSONB(none_as_null=True)),
+    Column("remitted", JSONB, nullable=False, server_default=text("'{}'")),
     Column("payouts", JSONB, nullable=False, server_default=text("'[]'")),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
@@ -192,8 +188,8 @@ ledger_entries = entity_table(
     Column("method", Text),
     Column("refund_method", Text),
     Column("refund_account", Text),
-    Column("refund_id", UUID),  # of a refund that staff paid; releases up to 0.4.0 set none
-    Column("transaction_at", DateTime(timezone=True), server_default=text("now()")),
+    Column("refund_id", UUID),  # of a refund that staff paid, if its id was recorded
+    Column("transaction_at", DateTime(timezone=True), nullable=False, server_default=text("now()")),
     timestamp_column("created_at", now=True),
     belongs_to("orders", "order_id", name="fk_ledger_entries_order"),
     belongs_to("payments", "payment_id"),
@@ -224,7 +220,7 @@ Debits are positive and credits negative. At commit, ``ledger_adds_up`` checks t
 sums to zero and that each payment's balance matches its entries. An ``allocated`` entry belongs to
 ``order_id``, or without one to its payment's order; ``ledger_pays_orders`` adds it to that order's
 ``paid``. ``method`` is the payment's at the time, since a page can be paid twice in different ways.
-Entries of one transaction share ``transaction_at``. Older entries have neither. A ``borne`` entry
+The oldest entries have none. Those of one transaction share ``transaction_at``. A ``borne`` entry
 names its order in the same way. ``refund_method`` and ``refund_account`` are set for a refund that
 did not leave the way its receipt came.
 """

@@ -70,8 +70,7 @@ A receipt in a courier's account has none: the payout's move has the bank's amou
 """
 
 # One receipt or refund has a posting for each order that it concerns, and one for unapplied money.
-# The postings of one transaction make one entry, which has the id of the first. Releases 0.1 and
-# 0.2 did not note the transaction, so there the same second stands for it.
+# The postings of one transaction make one entry, which has the id of the first.
 ENTRIES: Final = text(
     f"""
     SELECT e.id, e.day, e.recorded_at, e.kind, e.total, e.currency, e.method, e.account, e.member,
@@ -103,8 +102,7 @@ ENTRIES: Final = text(
               AND (refund_method, refund_account)
                   IS NOT DISTINCT FROM (e.refund_method, e.refund_account)
               AND CAST(created_at AT TIME ZONE :zone AS date) = e.day
-              AND coalesce(transaction_at, date_trunc('second', created_at))
-                  = coalesce(e.transaction_at, date_trunc('second', e.recorded_at))
+              AND transaction_at = e.transaction_at
         ) whole
         WHERE whole.is_first AND (e.recorded_at, e.id) < (:end, :before)
         ORDER BY e.recorded_at DESC, e.id DESC LIMIT :limit

@@ -1,8 +1,8 @@
 """The metrics of orders, as SQL over the ledger and ``sale_entries``.
 
 Both are append-only, and every figure counts at the time of an entry, so nothing that happens to an
-order changes an earlier day. For the same reason, a rule that release 0.3 did not have applies only
-from the shop's ``books_since``, and one that 0.4 did not have from its ``net_sales_since``.
+order changes an earlier day. For the same reason, a rule that a shop got with an upgrade applies
+only from then on: from its ``books_since``, or its ``net_sales_since``.
 """
 
 from datetime import datetime, time

@@ -27,10 +27,10 @@ _NET_LINES: Final = f"""
             SELECT -amount FROM jsonb_to_recordset(o.included_charges) c (amount int8)) parts
     ) items
 """  # noqa: S608 - constants
-"""The lines of the sale ``o``. Releases 0.1 and 0.2 did not store their ``net``."""
+"""The lines of the sale ``o``. One without a stored ``net`` bears its share of the discount."""
 
 _HAS_NO_SHARES: Final = "o.refunds -> 'done' IS NULL"
-"""Release 0.1 did not record the parts of a refund."""
+"""True for an order whose refunds, if it has any, were stored without their parts."""
 
 _COST_OF_VARIANT: Final = """
     SELECT cost FROM order_lines l WHERE tenant_id = :tenant AND order_id = o.id
@@ -96,7 +96,7 @@ SALES_BACK: Final = f"""
             SELECT amount FROM jsonb_to_recordset(o.charges || o.included_charges)
                 c (kind text, amount int8) WHERE kind = 'tax'
             UNION ALL
-            -- release 0.3 refunded only what came, so the customer bore the fee
+            -- until `books_since`, a refund paid only what came, so the customer bore the fee
             SELECT amount FROM jsonb_to_recordset(o.write_offs) w (kind text, amount int8)
             WHERE kind = 'collection_fee' AND o.refunded_at < o.books_since) parts
     ) earned, LATERAL (

@@ -42,8 +42,8 @@ sale_entries = tenant_table(
 """The append-only record of when orders were paid in full, and when that was taken back.
 
 The triggers ``record_sale`` and ``record_cancellation`` write it. A ``voided`` entry names a
-payment that release 0.1 or 0.2 reversed. Their reports left such a payment out, so its money until
-``at`` counts as unapplied.
+payment that was reversed before this record began. The reports of that time left it out, so its
+money until ``at`` counts as unapplied.
 """
 
 stock_losses = entity_table(
@@ -118,16 +118,8 @@ report_facts = tenant_table(
     Column("subject_id", UUID, primary_key=True),
     Column("day", Date, primary_key=True),
     Column("figures", JSONB, nullable=False),
-    Column("is_outdated", Boolean, nullable=False, server_default=text("true")),
-    Column("lacks_summary", Boolean, nullable=False, server_default=text("true")),
-    Index("ix_report_facts_lacking", "tenant_id", postgresql_where=text("lacks_summary")),
-    Index("ix_report_facts_outdated", "tenant_id", postgresql_where=text("is_outdated")),
 )
-"""What one order or conversation adds to a day's totals, as ``[metric, key, value]`` triples.
-
-A row ``is_outdated`` if a service of release 0.3 wrote it during an upgrade, by its own rules.
-It ``lacks_summary`` if a release up to 0.7 wrote it, without the figures of `summary_facts`.
-"""
+"""What one order or conversation adds to a day's totals, as ``[metric, key, value]`` triples."""
 
 report_totals = tenant_table(
     "report_totals",

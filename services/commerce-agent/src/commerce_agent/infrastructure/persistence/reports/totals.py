@@ -53,26 +53,7 @@ CHANGES_PER_BATCH: Final = 250
 """Small, because a batch is slow after a bulk load, until PostgreSQL has analysed the tables."""
 _LOCK_RETRY_SECONDS: Final = 0.05
 
-_HAS_CHANGES = text(
-    "SELECT EXISTS (SELECT FROM report_changes WHERE tenant_id = :tenant)"
-    " OR EXISTS (SELECT FROM report_facts WHERE tenant_id = :tenant AND is_outdated)"
-    " OR EXISTS (SELECT FROM report_facts WHERE tenant_id = :tenant AND lacks_summary)"
-)
-_QUEUE_OUTDATED = text(
-    """
-    WITH outdated AS (
-        UPDATE report_facts SET is_outdated = false, lacks_summary = false
-        WHERE tenant_id = :tenant AND (is_outdated OR lacks_summary) RETURNING subject_id
-    )
-    INSERT INTO report_changes (tenant_id, subject_id, since)
-    SELECT DISTINCT o.tenant_id, o.id, timestamptz 'epoch' FROM outdated, LATERAL (
-        SELECT tenant_id, id FROM orders WHERE tenant_id = :tenant AND id = subject_id OFFSET 0) o
-    UNION ALL
-    -- an earlier release stores no facts of an unpaid old debt
-    SELECT tenant_id, id, 'epoch' FROM orders WHERE tenant_id = :tenant AND outstanding > 0
-      AND is_opening_balance AND EXISTS (SELECT FROM outdated)
-    """
-)
+_HAS_CHANGES = text("SELECT EXISTS (SELECT FROM report_changes WHERE tenant_id = :tenant)")
 # The lock lets one refresh run per shop.
 _LOCK: Final = "hashtextextended('reports ' || CAST(:tenant AS uuid), 0)"
 _AWAIT_LOCK = text(f"SELECT pg_advisory_xact_lock({_LOCK})")
@@ -120,8 +101,8 @@ _SUBTRACT_OLD_FACTS = text(
 _ADD_NEW_FACTS = text(
     f"""
     WITH {CHANGED}, {FACTS}, new AS (
-        INSERT INTO report_facts (tenant_id, subject_id, day, figures, is_outdated, lacks_summary)
-        SELECT :tenant, id, day, figures, false, false FROM facts RETURNING day, figures
+        INSERT INTO report_facts (tenant_id, subject_id, day, figures)
+        SELECT :tenant, id, day, figures FROM facts RETURNING day, figures
     ) {_ADD_TO_TOTALS.format(facts="new", sign="")}
     """  # noqa: S608 - constants
 )
@@ -129,10 +110,9 @@ _ADD_NEW_FACTS = text(
 _ADD_ANONYMOUS_FACTS = text(
     f"""
     WITH {CHANGED}, {FACTS}, new AS (
-        INSERT INTO report_facts (tenant_id, subject_id, day, figures, is_outdated, lacks_summary)
+        INSERT INTO report_facts (tenant_id, subject_id, day, figures)
         SELECT :tenant, gen_random_uuid(), day, jsonb_agg(CASE figure ->> 0
-                   WHEN 'hand_overs' THEN jsonb_set(figure, '{{1}}', '""') ELSE figure END),
-               false, false
+                   WHEN 'hand_overs' THEN jsonb_set(figure, '{{1}}', '""') ELSE figure END)
         FROM facts, jsonb_array_elements(figures) AS figure
         WHERE figure ->> 0 <> 'missed_searches' GROUP BY day RETURNING day, figures
     ) {_ADD_TO_TOTALS.format(facts="new", sign="")}
@@ -432,7 +412,6 @@ async def _refresh_batch(connection: AsyncConnection, tenant_id: TenantId) -> in
         return 0
     if not await connection.scalar(_TRY_LOCK, tenant):
         return None
-    await connection.execute(_QUEUE_OUTDATED, tenant)
     batch = (await connection.execute(_TAKE_CHANGES, tenant | {"limit": CHANGES_PER_BATCH})).one()
     if batch.ids:
         values = tenant | batch._asdict()

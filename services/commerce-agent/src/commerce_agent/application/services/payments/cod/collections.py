@@ -41,9 +41,6 @@ async def follow_collection(uow: UnitOfWork, order: Order) -> None:
     if order.courier_account_id is None:
         account = await _courier_account(uow, order)
         order.assign_courier_account(account.id)
-    if order.collected_at is None:  # an earlier release recorded the delivery
-        delivered_at = await uow.returns.delivered_at(order.id)
-        order.record_collection(at=delivered_at or await uow.now())
     await _book(uow, order, held)
 
 

@@ -1,7 +1,7 @@
 """Replaces the credits of a COD order whose customer has paid the courier after all.
 
 A credit lowers a debt, and she has none. An order has such credits if all of it came back before
-its delivery was recorded, or if a release up to 0.4.0 booked them.
+its delivery was recorded, or if it is older than the couriers' accounts.
 """
 
 from datetime import datetime
