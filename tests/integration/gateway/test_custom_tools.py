@@ -3,7 +3,6 @@
 import re
 from html import unescape
 
-import pytest
 import pytest_asyncio
 
 from shared.config.settings import SecuritySettings
@@ -106,9 +105,8 @@ async def test_an_address_that_is_no_longer_allowed_is_not_called(
     assert receiver.got == []
 
 
-@pytest.mark.parametrize(
-    ("change", "code"),
-    [
+async def test_a_bad_tool_is_refused(api):
+    cases = [
         ({"name": "Two Words"}, "bad_tool_name"),
         ({"description": " "}, "bad_text"),
         ({"url": "http://tool.example"}, "bad_tool_url"),
@@ -118,11 +116,10 @@ async def test_an_address_that_is_no_longer_allowed_is_not_called(
         (AUTH | {"auth_value": "a\r\nb: c"}, "bad_tool_auth"),
         ({"auth_value": "x"}, "bad_tool_auth"),
         ({"link_hosts": ["https://tool.example"]}, "bad_link_host"),
-    ],
-)
-async def test_a_bad_tool_is_refused(api, change, code):
-    is_problem(await api("POST", **TOOL | change), 422, code)
-    assert (await api("GET")).json() == []
+    ]
+    for change, code in cases:
+        is_problem(await api("POST", **TOOL | change), 422, code)
+        assert (await api("GET")).json() == [], change
 
 
 async def test_names_are_unique_and_the_number_is_limited(api):

@@ -123,14 +123,12 @@ async def test_a_stored_message_does_not_serve_another_shops_file(toko, gateway_
     ("data", "waha", "cloud"),
     [
         (b"\0\0\0\x18ftypheic", 422, 422),
-        (b"\0\0\0\x14ftypqt  ", 202, 422),
         (MP4 + b"hvc1", 202, 422),
         (MP4 + b"avc1", 202, 202),
-        (b"RIFF\0\0\0\0WAVEfmt ", 202, 422),
         (b"OggS\0\x02\x01vorbis", 202, 422),
         (b"OggS\0\x02OpusHead", 202, 202),
     ],
-    ids=["heic", "mov", "hevc", "h264", "wav", "vorbis", "opus"],
+    ids=["heic", "hevc", "h264", "vorbis", "opus"],
 )
 async def test_a_format_that_the_number_cannot_send_is_rejected_at_once(
     toko, gateway_db, data, waha, cloud

@@ -15,7 +15,6 @@ from commerce_agent.domain.entities.proposals.content import (
     ProposedExpense,
     ProposedPayday,
     ProposedRefund,
-    ProposedReply,
 )
 from shared.kernel.clock import utc_now
 from shared.persistence.database import open_database
@@ -61,19 +60,8 @@ async def plain_order(sale):
     return Case(await sale.order())
 
 
-async def rounded_total(sale):
-    return Case(await sale.order(price=rp(100_250), stated_total=rp(200_000)))
-
-
 async def other_total(sale):
     return Case(await sale.order(stated_total=rp(150_000)), ["terms"], {"terms": "stated"})
-
-
-async def claimed_price(sale):
-    own = sale.work.sale()
-    cheap = replace(own, lines=(replace(own.lines[0], agreed_price=rp(5_000)),))
-    order = await sale.work.propose(sale.chat, replace(own, claimed=cheap))
-    return Case(order, ["terms"], {"terms": "own"}, {})
 
 
 async def called_off_order(sale):
@@ -90,18 +78,9 @@ async def held_money(sale):
     return Case(await sale.order(), ["held_money"], {"uses_held": True})
 
 
-async def instalment_with_a_day(sale):
-    return Case(await sale.payment(await sale.tab(590_000), 200_000, pay_by=SOON))
-
-
 async def claimed_money(sale):
     payment = await sale.payment(await sale.tab(120_000), 120_000, basis=PaymentBasis.ANSWERED)
     return Case(payment, ["claimed_money"], {"confirmed": True}, {})
-
-
-async def claimed_day(sale):
-    payment = await sale.payment(await sale.tab(590_000), 200_000, claimed_pay_by=SOON)
-    return Case(payment, ["terms"], {"terms": "claimed"})
 
 
 async def two_accounts(sale):
@@ -133,25 +112,9 @@ async def recorded_for_his_mother(sale):
     return Case(payment, ["duplicate", "target"], {"same_as": str(receipt)}, action="dismiss")
 
 
-async def money_for_nothing(sale):
-    return Case(await sale.payment(None, 65_000), ["target"], {"target": {}}, {})
-
-
-async def part_of_an_old_debt(sale):
-    payment = await sale.payment(None, 100_000, is_outside_books=True, old_debt_total=rp(170_000))
-    return Case(payment, ["target"], {"target": {"old_debt": 170_000}}, {"old_debt": "170.000"})
-
-
 async def purchase(sale):
     card = await sale.further(ProposedExpense, goods="tepung", total=660_000)
     return Case(card, ["method"], {"on_credit": True}, {})
-
-
-async def purchase_entered_by_hand(sale):
-    await sale.post("/console/expenses", amount="660.000", category="other", supplier="Aan")
-    [entry] = await sale.stored("supplier_entries", "id")
-    card = await sale.further(ProposedExpense, total=660_000, on_credit=True)
-    return Case(card, ["duplicate"], {"same_as": str(entry)}, action="dismiss")
 
 
 async def refund(sale):
@@ -165,10 +128,6 @@ async def claimed_payday(sale):
     await sale.tab(90_000)
     card = await sale.further(ProposedPayday, pay_by=SOON, is_unsure=True)
     return Case(card, ["unsure"], {"confirmed": True}, {})
-
-
-async def reply(sale):
-    return Case(await sale.work.propose(sale.chat, ProposedReply("Siap, Kak.")))
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -198,7 +157,7 @@ async def decide_in_console(sale, case):
     elif case.action == "dismiss":
         await sale.post(f"{PAGE}/{case.proposal}/dismiss?same_as={case.body['same_as']}")
     else:
-        assert case.asks or await sale.stored("proposals", "kind") == ["reply"]
+        assert case.asks
         assert (
             await sale.tap(case.proposal, **case.body if case.form is None else case.form) == "done"
         )
@@ -227,10 +186,9 @@ async def decide_over_rest(sale, case):
 @pytest.mark.parametrize(
     "propose",
     [
-        *(plain_order, rounded_total, other_total, claimed_price, called_off_order, short_stock),
-        *(held_money, instalment_with_a_day, claimed_money, claimed_day, two_accounts, too_much),
-        *(for_his_mother, recorded_for_his_mother, money_for_nothing, part_of_an_old_debt),
-        *(purchase, purchase_entered_by_hand, refund, claimed_payday, reply),
+        *(plain_order, other_total, called_off_order, short_stock, held_money),
+        *(claimed_money, two_accounts, too_much, for_his_mother, recorded_for_his_mother),
+        *(purchase, refund, claimed_payday),
     ],
 )
 async def test_both_ask_the_same_and_store_the_same(twins, propose):

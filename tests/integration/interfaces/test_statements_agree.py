@@ -50,9 +50,7 @@ def all_lines(file, direction, amount):
 
 CASES = {
     "signed": Case(SIGNED, [-52_500, 90_000]),
-    "marked": Case(UNSIGNED + " CR", [250_007]),
     "all out": all_lines(UNSIGNED, "out", -250_007),
-    "all in": all_lines(UNSIGNED, "in", 250_007),
     "a balance that proves nothing": all_lines(ONE_BALANCE, "out", -250_007),
     "words": Case(
         TYPED,

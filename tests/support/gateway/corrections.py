@@ -23,6 +23,7 @@ from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifie
 from shared.cache.memory import MemoryCache
 from shared.kernel.tasks import Queue
 from tests.support import rows
+from tests.support.audit.auditor import audit_connection
 from tests.support.gateway.packing import PackingShop
 
 _AREAS = (orders, payments, payment_methods, books, vouchers, delivery, cod, proposals)
@@ -138,6 +139,6 @@ async def audit_books(db, shop, *more_areas):
     """Return the audit's findings on a shop's orders, money and stock."""
     bounds = Bounds(faults_until=datetime(2999, 1, 1, tzinfo=UTC))
     rules = [rule for area in (*_AREAS, *more_areas) for rule in area.RULES]
-    async with db.admin() as connection:
+    async with audit_connection(db) as connection:
         found = await audit_database(connection, bounds=bounds, rules=rules, tenants=[shop.id])
     return [str(each) for each in found]

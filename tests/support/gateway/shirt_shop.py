@@ -5,6 +5,7 @@ import pytest_asyncio
 from ai_platform.audit import books
 from ai_platform.audit.audit import audit_database
 from shared.kernel.ids import new_id
+from tests.support.audit.auditor import audit_connection
 from tests.support.gateway.app import a_customer, a_key, is_problem
 from tests.support.gateway.orders import SELLING
 from tests.support.gateway.returns import ReturnsApi, idr
@@ -93,5 +94,5 @@ async def shirts(http, shop, gateway_db):
     api.customer = await a_customer(gateway_db, shop, "Sari", "+6281234567890")
     yield api
     await api.profits()
-    async with gateway_db.admin() as connection:
+    async with audit_connection(gateway_db) as connection:
         assert await audit_database(connection, tenants=[shop.id], rules=books.RULES) == []

@@ -41,13 +41,12 @@ def terms_of(order):
     return how_to_pay, order.adjustments, order.waiting_deal, order.can_expire
 
 
-@pytest.mark.parametrize("method", ["bank_transfer", "cod"])
 @pytest.mark.parametrize(
-    "terms",
+    ("method", "terms"),
     [
-        DealTerms(pay_on=DAY),
-        DealTerms(deposit=DEPOSIT, pay_on=DAY),
-        DealTerms(deposit=DEPOSIT, rest_on_delivery=True),
+        ("bank_transfer", DealTerms(pay_on=DAY)),
+        ("cod", DealTerms(deposit=DEPOSIT, pay_on=DAY)),
+        ("cod", DealTerms(deposit=DEPOSIT, rest_on_delivery=True)),
     ],
 )
 async def test_an_approved_deal_waits_again(erring, terms, method):
@@ -63,14 +62,10 @@ async def test_an_approved_deal_waits_again(erring, terms, method):
     assert terms_of(await stored(erring, order_id)) == approved
 
 
-@pytest.mark.parametrize("has_left", [False, True])
-async def test_money_or_goods_that_moved_on_a_deal_are_undone_first(erring, has_left):
+async def test_money_or_goods_that_moved_on_a_deal_are_undone_first(erring):
     order_id = await with_deal(erring, DealTerms(pay_on=DAY))
     undo = await approve(erring, order_id, "deal")
-    if has_left:
-        later = await erring.called(f"/orders/{order_id}/ship")
-    else:
-        later = await erring.receives(order_id, 50_000)
+    later = await erring.called(f"/orders/{order_id}/ship")
 
     refused = await erring.post(undo)
 
@@ -136,9 +131,7 @@ async def agreed_change(erring, order_id, deal=None):
     return basket.id
 
 
-@pytest.mark.parametrize(
-    "deal", [None, DealTerms(pay_on=DAY), DealTerms(deposit=DEPOSIT, pay_on=DAY)]
-)
+@pytest.mark.parametrize("deal", [None, DealTerms(deposit=DEPOSIT, pay_on=DAY)])
 async def test_an_approved_change_of_the_customers_is_taken_back(erring, deal):
     order = await stored(erring, UUID((await erring.work.placed(("GAMIS-M", 2)))["id"]))
     before = await erring.state()

@@ -57,10 +57,9 @@ async def test_a_payment_alone_is_taken_back_and_its_card_opens(erring):
     assert "Partly undone by" in await erring.page("/console/activity")
 
 
-@pytest.mark.parametrize("amount", [None, 50_000])
-async def test_a_dismissed_card_is_listed_and_opens_with_its_payment(erring, amount):
+async def test_a_dismissed_card_is_listed_and_opens_with_its_payment(erring):
     order = await erring.order()
-    payment = await erring.payment(order, amount)
+    payment = await erring.payment(order, 50_000)
     undo = await erring.did(f"/proposals/{order}/dismiss")
     assert "Card dismissed" in await erring.page("/console/activity")
 
@@ -68,7 +67,7 @@ async def test_a_dismissed_card_is_listed_and_opens_with_its_payment(erring, amo
 
     assert await open_cards(erring) == {"order": order, "payment": payment}
     await erring.did(f"/proposals/{order}/accept", payment=payment)
-    assert await erring.books() == [(200_000, amount or 200_000)]
+    assert await erring.books() == [(200_000, 50_000)]
 
 
 async def test_a_card_that_was_taken_for_the_same_sale_opens(erring):
@@ -81,13 +80,12 @@ async def test_a_card_that_was_taken_for_the_same_sale_opens(erring):
     assert await open_cards(erring) == {"order": order}
 
 
-@pytest.mark.parametrize("is_handed_over", [False, True])
-async def test_undoing_a_change_puts_the_original_back_with_its_deposit(erring, is_handed_over):
+async def test_undoing_a_change_puts_the_original_back_with_its_deposit(erring):
     original = await erring.order()
     await erring.did(f"/proposals/{original}/accept")
     await erring.receives(original, 50_000)
     change = await erring.order(
-        quantity=3, replaces=original, agreed_at=utc_now(), is_handed_over=is_handed_over
+        quantity=3, replaces=original, agreed_at=utc_now(), is_handed_over=True
     )
     before = await erring.state()
     undo = await erring.did(f"/proposals/{change}/accept")

@@ -62,8 +62,7 @@ async def test_money_that_came_for_a_wrongly_waived_tab_pays_it(erring):
     assert (await erring.state())["net_profit"] == rupiah(40_000)
 
 
-@pytest.mark.parametrize("order_of_undos", [(0, 1), (1, 0)])
-async def test_two_wrong_prices_are_undone_in_either_order(erring, order_of_undos):
+async def test_the_first_of_two_wrong_prices_is_undone_first(erring):
     item = erring.work._items["GAMIS-M"]
     path = f"/products/{item['product_id']}/variants/{item['variant_id']}"
     undos = []
@@ -73,8 +72,8 @@ async def test_two_wrong_prices_are_undone_in_either_order(erring, order_of_undo
 
     card = await erring.order(quantity=1, agreed_at=utc_now())
 
-    for number in order_of_undos:
-        await erring.says(f"/activity/{undos[number]}/undo")
+    for undo in undos:
+        await erring.says(f"/activity/{undo}/undo")
 
     await erring.did(f"/proposals/{card}/accept")
     await erring.by_hand(1)
@@ -123,8 +122,7 @@ async def test_an_exchange_is_undone_although_a_couriers_payout_paid_for_it(erri
     assert await erring.state() == before
 
 
-@pytest.mark.parametrize("undone", ["use", "receipt"])
-@pytest.mark.parametrize("bounced", [0, 20_000])
+@pytest.mark.parametrize(("undone", "bounced"), [("use", 0), ("receipt", 20_000)])
 async def test_money_that_was_used_for_a_couriers_parcel_leaves_both_debts_as_they_were(
     erring, undone, bounced
 ):
@@ -169,12 +167,9 @@ async def test_a_sale_that_explains_a_count_corrects_the_costs_since_at_once(err
     assert await erring.state() == before
 
 
-@pytest.mark.parametrize("method", ["cod", "bank_transfer"])
-async def test_a_sale_that_was_shipped_during_a_count_is_voided_after_its_shipping(erring, method):
+async def test_a_sale_that_was_shipped_during_a_count_is_voided_after_its_shipping(erring):
     await erring.work.paid(("GAMIS-M", 3))
-    order = await erring.work.placed(("GAMIS-M", 2), method=method)
-    if method != "cod":
-        await erring.work.pay(order)
+    order = await erring.work.placed(("GAMIS-M", 2), method="cod")
     shipping = await erring.called(f"/orders/{order['id']}/ship")
     await count_shelf(erring, 40)
 

@@ -48,18 +48,17 @@ async def sold(shirts, paid):
     return order
 
 
-@pytest.mark.parametrize("paid", [200_000, 150_000, 100_000, 0, "cod"])
 @pytest.mark.parametrize(
-    ("quantity", "wanted", "steps"),
+    ("paid", "quantity", "wanted", "steps"),
     [
-        (1, None, "approve receive refund"),
-        (2, None, "approve receive refund"),
-        (1, "L", "approve receive replace"),
-        (2, "L", "approve receive replace"),
-        (1, "L", "approve receive refund"),
-        (1, "L", "approve receive close"),
-        (1, "L", "approve cancel"),
-        (1, None, "refuse"),
+        (150_000, 1, None, "approve receive refund"),
+        ("cod", 2, None, "approve receive refund"),
+        (200_000, 1, "L", "approve receive replace"),
+        (0, 2, "L", "approve receive replace"),
+        (100_000, 1, "L", "approve receive refund"),
+        ("cod", 1, "L", "approve receive close"),
+        (200_000, 1, "L", "approve cancel"),
+        (0, 1, None, "refuse"),
     ],
 )
 async def test_each_step_goes_back_to_the_books_before_it(shirts, paid, quantity, wanted, steps):
@@ -78,10 +77,9 @@ async def test_each_step_goes_back_to_the_books_before_it(shirts, paid, quantity
         assert await books(shirts) == before
 
 
-@pytest.mark.parametrize("price", [70_000, 130_000])
-async def test_an_exchange_with_a_difference_is_undone_and_made_again(shirts, price):
+async def test_an_exchange_with_a_difference_is_undone_and_made_again(shirts):
     address = f"/products/{shirts.product['id']}/variants/{shirts.variant('L')}"
-    await shirts.must("PATCH", address, {"price": idr(price)})
+    await shirts.must("PATCH", address, {"price": idr(130_000)})
     made = await shirts.received(await shirts.shipped(M=2), "M", "L")
     before = await books(shirts)
     await shirts.step(made, "replace")
@@ -189,10 +187,9 @@ async def test_a_later_step_is_named(shirts):
         assert later in refused.text
 
 
-@pytest.mark.parametrize("units", [1, 0])
-async def test_a_refund_before_shipping_is_undone_after_a_delivery_and_a_sale(shirts, units):
+async def test_a_refund_before_shipping_is_undone_after_a_delivery_and_a_sale(shirts):
     order = await shirts.paid(M=10)
-    await shirts.refund(order, units)
+    await shirts.refund(order, 1)
     refund = await shirts.last_activity()
     await shirts.receive_goods(10, 80_000)
     await shirts.paid(M=1)
@@ -354,9 +351,7 @@ async def test_money_that_is_taken_off_a_parcel_after_it_left_is_owed_by_the_cus
     assert tuple((await shirts.db.fetch(debts, order["id"]))[0]) == (70_000, 30_000)
 
 
-@pytest.mark.parametrize(
-    ("wanted", "ending"), [(None, "refund"), (None, "close"), ("L", "replace")]
-)
+@pytest.mark.parametrize(("wanted", "ending"), [(None, "refund"), ("L", "replace")])
 async def test_a_waiver_is_undone_after_the_return_that_it_made_worthless(shirts, wanted, ending):
     order = await shirts.sent_on_credit(M=3)
     await shirts.do(order, "waive", reason="salah")

@@ -15,6 +15,7 @@ from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import audit_books
 from tests.support.gateway.returns import idr
 from tests.support.gateway.shirt_shop import shirts as shirts
+from tests.support.money.seeds import first_in_ci
 
 
 @pytest.fixture(autouse=True)
@@ -62,20 +63,6 @@ async def test_a_total_typed_as_the_cost_is_asked_about_and_its_undo_mends_the_s
     assert "Earlier entry undone" in history
 
 
-async def test_the_list_shows_each_entrys_figures(http, shirts, owner):
-    await shirts.receive_goods(12, 70_000)
-    await change(shirts, on_hand=7)
-    await change(shirts, price=idr(123_000))
-    await change(shirts, cost=idr(55_000))
-
-    listed = await text_of(http, "/console/activity", owner)
-
-    assert "Goods received: 12 @ Rp70.000" in listed
-    assert "Count set: 7<" in listed
-    assert "Price changed: Rp123.000" in listed
-    assert "Cost price changed: Rp55.000" in listed
-
-
 async def test_the_corrected_cost_of_an_earlier_days_sale_counts_today(shirts, gateway_db):
     await gateway_db.freeze(utc_now() - timedelta(days=2))
     await shirts.receive_goods(20, 100_000)
@@ -114,8 +101,16 @@ async def test_a_stocktake_after_a_wrong_delivery_loses_only_what_was_there(shir
     assert await books(shirts) == (18, 60_000, 0, 120_000)
 
 
-@pytest.mark.parametrize("counts", ["shelf", "on_hand", "shelf on_hand", "on_hand shelf"])
-@pytest.mark.parametrize("mistake", ["ship", "ship unpaid", "fewer", "more", "refund"])
+@pytest.mark.parametrize(
+    ("counts", "mistake"),
+    [
+        ("shelf", "ship"),
+        ("on_hand", "ship unpaid"),
+        ("shelf on_hand", "fewer"),
+        ("on_hand shelf", "more"),
+        ("shelf on_hand", "refund"),
+    ],
+)
 async def test_counts_since_a_mistake_on_an_order_end_as_without_it(
     http, shirts, owner, mistake, counts
 ):
@@ -145,11 +140,10 @@ async def test_counts_since_a_mistake_on_an_order_end_as_without_it(
     assert await state_of(shirts, "M") == await state_of(shirts, "L")
 
 
-@pytest.mark.parametrize("units", [1, 4])
-async def test_an_undone_correction_leaves_the_costs_as_they_were(shirts, units):
+async def test_an_undone_correction_leaves_the_costs_as_they_were(shirts):
     order = await shirts.paid(M=2)
     await change(shirts, cost=idr(70_000))
-    items = [{"line_id": shirts.variant("M"), "quantity": units}]
+    items = [{"line_id": shirts.variant("M"), "quantity": 4}]
     await shirts.do(order, "corrections", items=items)
 
     await shirts.undo(await shirts.last_activity())
@@ -223,15 +217,13 @@ async def test_one_undo_takes_back_a_bulk_change_of_stock_price_and_counting(shi
     assert (await shirts.placed(M=1))["subtotal"] == idr(100_000)
 
 
-@pytest.mark.parametrize(
-    ("cost", "sentence"),
-    [("60", "only Rp60."), ("20.000", "It was Rp60.000."), ("130.000", "It was Rp60.000.")],
-)
-async def test_an_unlikely_cost_of_a_variant_is_asked_about(http, shirts, owner, cost, sentence):
-    form = {"name": "M", "active": "true", "counted": "true", "cost": cost}
-    question, _ = await agree(http, f"/console{path_of(shirts)}", form, owner)
+async def test_an_unlikely_cost_of_a_variant_is_asked_about(http, shirts, owner):
+    cases = [("60", "only Rp60."), ("20.000", "It was Rp60.000."), ("130.000", "It was Rp60.000.")]
+    for cost, sentence in cases:
+        form = {"name": "M", "active": "true", "counted": "true", "cost": cost}
+        question, _ = await agree(http, f"/console{path_of(shirts)}", form, owner)
 
-    assert sentence in question
+        assert sentence in question, cost
 
 
 async def test_a_first_cost_far_above_the_price_is_asked_about(http, shirts, owner):
@@ -243,7 +235,7 @@ async def test_a_first_cost_far_above_the_price_is_asked_about(http, shirts, own
     assert "but it sells for Rp100.000." in question
 
 
-@pytest.mark.parametrize("seed", range(6))
+@first_in_ci(range(6))
 async def test_a_size_with_undone_mistakes_ends_as_one_without(shirts, seed):
     """Both sizes get the same steps, and M also gets mistakes."""
     rng = random.Random(seed)

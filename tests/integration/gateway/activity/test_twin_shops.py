@@ -33,7 +33,13 @@ async def shops(http, gateway_db):
 
 
 @each_seed
-@pytest.mark.parametrize("owners", [Twins, RacingTwins], ids=["alone", "racing"])
+@pytest.mark.parametrize(
+    "owners",
+    [
+        pytest.param(Twins, id="alone", marks=pytest.mark.whole),
+        pytest.param(RacingTwins, id="racing"),
+    ],
+)
 async def test_undone_mistakes_leave_no_trace_in_the_books(shops, owners, seed):
     twins = owners(*shops, f"{owners.__name__} {seed}")
 

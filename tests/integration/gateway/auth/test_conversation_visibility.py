@@ -171,14 +171,14 @@ async def test_an_agent_sees_what_their_membership_says(
         assert answer.status_code == (200 if name in seen else 404), name
 
 
-@pytest.mark.parametrize("role", ["owner", "admin"])
 async def test_owners_and_admins_see_all_whatever_is_written_of_them(
-    http: httpx2.AsyncClient, gateway_db: TestDatabase, full: FullShop, role: str
+    http: httpx2.AsyncClient, gateway_db: TestDatabase, full: FullShop
 ) -> None:
     shop, ids = full
-    _, key = await a_member(gateway_db, shop, role, sees="own")
-    path = f"/v1/crm/tenants/{shop.id}/conversations/{ids['conversation_id']}"
-    assert (await http.get(path, headers=key)).status_code == 200
+    for role in ["owner", "admin"]:
+        _, key = await a_member(gateway_db, shop, role, sees="own")
+        path = f"/v1/crm/tenants/{shop.id}/conversations/{ids['conversation_id']}"
+        assert (await http.get(path, headers=key)).status_code == 200, role
 
 
 async def test_reassigning_returns_the_conversation_and_then_hides_it(

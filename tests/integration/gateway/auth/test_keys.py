@@ -26,19 +26,19 @@ NO_KEY = [
 ]
 
 
-@pytest.mark.parametrize("headers", NO_KEY)
 async def test_without_a_key_in_force_everything_is_401(
-    headers: dict[str, str], http: httpx2.AsyncClient, shop: Shop
+    http: httpx2.AsyncClient, shop: Shop
 ) -> None:
-    for method, path in (
-        ("GET", f"/v1/crm/tenants/{shop.id}/products"),
-        ("POST", f"/v1/crm/tenants/{shop.id}/products"),
-        ("GET", "/v1/crm/tenants"),
-        ("POST", "/v1/whatsapp/send"),
-    ):
-        answer = await http.request(method, path, headers=headers)
-        is_problem(answer, 401, "unauthorized")
-        assert answer.headers["www-authenticate"] == "Bearer"
+    for headers in NO_KEY:
+        for method, path in (
+            ("GET", f"/v1/crm/tenants/{shop.id}/products"),
+            ("POST", f"/v1/crm/tenants/{shop.id}/products"),
+            ("GET", "/v1/crm/tenants"),
+            ("POST", "/v1/whatsapp/send"),
+        ):
+            answer = await http.request(method, path, headers=headers)
+            is_problem(answer, 401, "unauthorized")
+            assert answer.headers["www-authenticate"] == "Bearer", headers
 
 
 async def test_the_key_is_judged_before_the_body(http: httpx2.AsyncClient, shop: Shop) -> None:
@@ -99,24 +99,24 @@ def covers(held: str, needed: str) -> bool:
     return held in ("*", needed) or held == needed.replace(":read", ":write")
 
 
-@pytest.mark.parametrize("held", [*SCOPES, "*", "simulator"])
 async def test_a_scope_opens_its_routes_and_no_other(
-    held: str, http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
-    key = await a_key(gateway_db, shop, held)
-    for needed, routes in SCOPES.items():
-        for method, path in routes:
-            url = path.format(t=shop.id, id=new_id())
-            answer = await http.request(
-                method, url, headers=key, json={} if method != "GET" else None
-            )
-            if covers(held, needed):
-                assert answer.status_code in (200, 404, 422), (held, url, answer.text)
-            else:
-                is_problem(answer, 403, "scope_missing")
-    for method, path in OPERATOR_ONLY:
-        answer = await http.request(method, path, headers=key, json={})
-        is_problem(answer, 403, "scope_missing")
+    for held in [*SCOPES, "*", "simulator"]:
+        key = await a_key(gateway_db, shop, held)
+        for needed, routes in SCOPES.items():
+            for method, path in routes:
+                url = path.format(t=shop.id, id=new_id())
+                answer = await http.request(
+                    method, url, headers=key, json={} if method != "GET" else None
+                )
+                if covers(held, needed):
+                    assert answer.status_code in (200, 404, 422), (held, url, answer.text)
+                else:
+                    is_problem(answer, 403, "scope_missing")
+        for method, path in OPERATOR_ONLY:
+            answer = await http.request(method, path, headers=key, json={})
+            is_problem(answer, 403, "scope_missing")
 
 
 async def test_an_operators_key_opens_no_tenants_data(

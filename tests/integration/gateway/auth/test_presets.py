@@ -55,17 +55,15 @@ async def test_a_preset_brings_its_rights_which_then_change_at_once(api, gateway
     assert (promoted["preset"], promoted["rights"]) == (None, [])
 
 
-@pytest.mark.parametrize(
-    "fields",
-    [
+async def test_rights_that_do_not_fit_are_refused(api):
+    cases = [
         {"role": "admin", "preset": "chat"},
         {"rights": ["export"]},
         {"preset": "packing", "rights": ["refund"]},
-    ],
-)
-async def test_rights_that_do_not_fit_are_refused(api, fields):
-    is_problem(await api.ask("POST", "/members", new_member(**fields)), 422, "bad_rights")
-    assert await api.must("GET", "/members") == []
+    ]
+    for fields in cases:
+        is_problem(await api.ask("POST", "/members", new_member(**fields)), 422, "bad_rights")
+        assert await api.must("GET", "/members") == [], fields
 
 
 async def test_a_key_grants_no_more_than_it_has(api, gateway_db, shop):

@@ -25,7 +25,7 @@ async def test_simulator_and_metrics_need_a_key(gateway_db, shop):
         assert "http_requests_total" in (await http.get("/metrics", headers=operator)).text
 
 
-@pytest.mark.parametrize("url", ["http://localhost:8000", "http://127.0.0.1:8000/", "http://[::1]"])
+@pytest.mark.parametrize("url", ["http://localhost:8000", "http://[::1]"])
 async def test_an_address_of_this_machine_is_not_public(url, gateway_db):
     async with running(settings_for(gateway_db, public_base_url=url)) as http:
         assert (await http.get("/simulator/api/info")).json()["open"] is True

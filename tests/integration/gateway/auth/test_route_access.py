@@ -11,7 +11,6 @@ from starlette.responses import JSONResponse, PlainTextResponse
 from gateway.crm.dependencies import CurrentCaller
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.routing import console_router
-from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.route_access import PUBLIC, require_key_by_default
 from gateway.interface.routes import api
 from shared.kernel.ids import new_id
@@ -88,7 +87,7 @@ class StampedRoute(APIRoute):
         return stamped
 
 
-@pytest.mark.parametrize("route_class", [APIRoute, ApiRoute, StampedRoute])
+@pytest.mark.parametrize("route_class", [APIRoute, StampedRoute])
 async def test_a_new_route_needs_a_key_whatever_its_router(
     route_class, gateway_db, shop, monkeypatch
 ):

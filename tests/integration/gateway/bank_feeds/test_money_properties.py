@@ -24,7 +24,7 @@ from tests.support.money.owner.owner import Owner
 from tests.support.money.owner.phone import Phone
 from tests.support.money.owner.stories import Stories
 from tests.support.money.owner.world import World
-from tests.support.money.seeds import FEW_SEEDS, SEEDS
+from tests.support.money.seeds import FEW_SEEDS, SEEDS, first_in_ci
 
 TWO_DAYS = Counter(
     exact=1,
@@ -157,7 +157,7 @@ async def check_nothing_is_left(world):
 
 
 @pytest.mark.timeout(300)
-@pytest.mark.parametrize("seed", SEEDS)
+@first_in_ci(SEEDS)
 async def test_the_first_button_counts_no_money_twice(world, she):
     few_prices = range(95_000, 115_000, 1_000)  # so that customers' near amounts coincide
     plan_stories(world, Stories(world, she, prices=few_prices, haste=0.5), TWO_DAYS, days=2)
@@ -168,7 +168,7 @@ async def test_the_first_button_counts_no_money_twice(world, she):
 
 
 @pytest.mark.timeout(300)
-@pytest.mark.parametrize("seed", FEW_SEEDS)
+@first_in_ci(FEW_SEEDS)
 async def test_cards_lines_and_cash_count_once_in_any_order(
     store, shop, http, owner, seed, monkeypatch
 ):

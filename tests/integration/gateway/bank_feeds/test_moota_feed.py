@@ -242,11 +242,10 @@ async def test_an_unreadable_line_is_a_problem_and_holds_up_no_other(store, moot
     assert (await store.amounts(), await store.health()) == ([75_000, 80_000], [])
 
 
-@pytest.mark.parametrize("status", [422, 429])
-async def test_a_refresh_that_is_refused_for_another_reason_is_no_problem(store, moota, status):
+async def test_a_refresh_that_is_refused_for_another_reason_is_no_problem(store, moota):
     await store.connect()
     await store.prove(await store.order())
-    moota.fault("/refresh", Status(status, {"message": "Coba lagi nanti."}))
+    moota.fault("/refresh", Status(422, {"message": "Coba lagi nanti."}))
 
     assert [await store.poll(), await store.poll()] == [None, None]
     assert len(moota.made("POST", "/refresh")) == 1

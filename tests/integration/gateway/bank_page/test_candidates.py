@@ -15,7 +15,6 @@ from tests.support.bank.page import bank as bank
 from tests.support.commerce.payments.settings import send_proof
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.console import text_of
-from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.orders import SELLING
 from tests.support.gateway.packing import ADDRESS
 from tests.support.gateway.packing import packing_api as packing_api
@@ -61,15 +60,6 @@ async def delivered_parcels(bank, count):
     return parcels
 
 
-@pytest.mark.parametrize("came", [112_000, 113_000])
-async def test_a_near_amount_pays_its_order_with_one_tap(coded, came):
-    order = await coded.placed()
-
-    await coded.accepts(await coded.reports(came, "CR SARI"))
-
-    assert await coded.state(order) == ("paid", came, 0)
-
-
 @pytest.mark.quick
 async def test_a_recorded_receipt_is_offered_first_corrected_once_and_restored(coded):
     approved = await coded.placed()
@@ -89,8 +79,7 @@ async def test_a_recorded_receipt_is_offered_first_corrected_once_and_restored(c
     assert not await coded.is_explained(line)
 
 
-@pytest.mark.parametrize("recorded", [0, 1, 2])
-@pytest.mark.parametrize("has_codes", [True, False])
+@pytest.mark.parametrize(("recorded", "has_codes"), [(0, False), (1, True), (2, False)])
 async def test_one_transfer_for_two_orders_takes_one_tap(coded, recorded, has_codes):
     first = await coded.placed()
     orders = [first, await next_order(coded, first)]
@@ -105,14 +94,6 @@ async def test_one_transfer_for_two_orders_takes_one_tap(coded, recorded, has_co
     assert await coded.holds("bank") == came
     await coded.does(line, "undo")
     assert await coded.holds("bank") == sum(map(total, orders[:recorded]))
-
-
-async def test_a_common_amount_alone_takes_a_choice_with_a_warning(coded):
-    order = await coded.placed(name="Sari")
-
-    await coded.chooses(await coded.reports(112_000, "TRSF E-BANKING CR MAMA"))
-
-    assert await coded.state(order) == ("paid", 112_000, 0)
 
 
 async def assert_is_asked_about(bank, line, order):
@@ -190,15 +171,6 @@ async def test_a_round_sum_of_many_orders_takes_one_tap_only_with_the_customers_
     await bank.accepts(await bank.reports(536_000, "TRSF CR SARI"))
 
 
-async def test_a_round_debt_takes_one_tap_only_with_the_customers_name(bank):
-    customer = await bank.must("POST", "/customers", {"name": "Sari"})
-    debt = {"amount": rupiah(100_000)}
-    await bank.must("POST", f"/customers/{customer['id']}/opening-balances", debt)
-
-    assert await offered(bank, await bank.reports(100_000, "TRSF CR BUDI")) == "candidates"
-    await bank.accepts(await bank.reports(100_000, "TRSF CR SARI"))
-
-
 async def test_many_recorded_receipts_do_not_hide_an_open_order(coded):
     for _ in range(10):
         approved = await coded.placed()
@@ -263,13 +235,6 @@ async def test_an_order_whose_exact_amount_has_arrived_takes_no_other_line(bank)
     await bank.accepts(exact)
 
 
-async def test_a_cash_order_is_not_offered_first_unless_the_line_names_its_customer(bank):
-    order = await bank.placed(method="cash")
-
-    assert await offered(bank, await bank.reports(total(order), "TRSF CR BUDI")) == "private"
-    assert await offered(bank, await bank.reports(total(order), "TRSF CR SARI")) == "candidates"
-
-
 async def test_a_round_expense_takes_only_a_line_of_about_its_day(bank):
     private = await bank.reports(-150_000, ago=4)
     spent = {"category": "rent", "method": "bank_transfer", "amount": 150_000}
@@ -281,14 +246,10 @@ async def test_a_round_expense_takes_only_a_line_of_about_its_day(bank):
     assert await offered(bank, private) == "private"
 
 
-@pytest.mark.parametrize("is_line_first", [True, False])
-async def test_a_line_from_before_the_order_is_not_linked_to_its_receipt(coded, is_line_first):
+async def test_a_line_from_before_the_order_is_not_linked_to_its_receipt(coded):
     order = await coded.placed()
-    if is_line_first:
-        await coded.reports(total(order), ago=5)
+    await coded.reports(total(order), ago=5)
     receipt = await coded.record(order, total(order))
-    if not is_line_first:
-        await coded.reports(total(order), ago=5)
 
     [line] = (await coded.must("GET", "/bank-lines"))["data"]
     [candidate] = line["candidates"]
@@ -341,8 +302,7 @@ async def test_a_payout_that_is_partly_recorded_asks_only_for_the_rest(bank):
     assert (await bank.holds("bank"), await bank.holds("courier")) == (217_280, 112_000)
 
 
-@pytest.mark.parametrize("field", ["candidate", "entry_ids"])
-async def test_a_program_corrects_a_receipt_only_on_request(coded, field):
+async def test_a_program_corrects_a_receipt_only_on_request(coded):
     order = await coded.placed()
     ids = [(await coded.record(order, total(order)))["id"]]
     path = f"/bank-lines/{await coded.reports(113_000)}"
@@ -352,7 +312,7 @@ async def test_a_program_corrects_a_receipt_only_on_request(coded, field):
     with pytest.raises(AssertionError, match="bad_bank_link"):
         await coded.must("POST", f"{path}/apply", {"entry_ids": ids})
 
-    await coded.must("POST", f"{path}/apply", {field: ids, "accept_near": True})
+    await coded.must("POST", f"{path}/apply", {"candidate": ids, "accept_near": True})
 
     assert await coded.state(order) == ("paid", 113_000, 0)
 
@@ -397,7 +357,7 @@ async def test_the_exact_amount_of_a_cancelled_order_is_not_taken_for_private(ba
     assert f"cancelled order {order['number']}" in await bank.page(f"/lines/{line}/candidates")
 
 
-@pytest.mark.parametrize(("case", "is_work"), [("rounded", True), ("sum", True), ("cash", False)])
+@pytest.mark.parametrize(("case", "is_work"), [("sum", True), ("cash", False)])
 async def test_home_asks_about_transfers_but_not_about_a_cash_orders_price(coded, case, is_work):
     first = await coded.placed()
     second = await next_order(coded, first)

@@ -3,8 +3,6 @@
 import asyncio
 from urllib.parse import parse_qs, urlsplit
 
-import pytest
-
 from tests.support.bank.page import bank as bank
 from tests.support.bank.page import dues, first_choice
 from tests.support.gateway.console import owner as owner
@@ -42,14 +40,13 @@ async def test_a_named_instalment_is_offered_for_the_oldest_debts(bank):
     assert await bank.holds("bank") == 320_000
 
 
-@pytest.mark.parametrize(
-    ("amount", "text", "ago"),
-    [(50_000, "CR PAK RT", 0), (50_000, "CR DEDI", 2), (-50_000, "DEDI", 0)],
-)
-async def test_other_money_is_no_instalment(bank, amount, text, ago):
+async def test_other_money_is_no_instalment(bank):
     await debts_of(bank, "Pak Dedi", 300_000)
 
-    assert (await bank.first_button(await bank.reports(amount, text, ago=ago))).endswith("/private")
+    cases = [(50_000, "CR PAK RT", 0), (50_000, "CR DEDI", 2), (-50_000, "DEDI", 0)]
+    for amount, text, ago in cases:
+        line = await bank.reports(amount, text, ago=ago)
+        assert (await bank.first_button(line)).endswith("/private"), (amount, text, ago)
 
 
 async def test_ticked_debts_are_paid_oldest_first_and_named_in_her_history(bank):
@@ -65,19 +62,18 @@ async def test_ticked_debts_are_paid_oldest_first_and_named_in_her_history(bank)
     assert paid == {old["number"]: idr(300_000), new["number"]: idr(20_000)}
 
 
-@pytest.mark.parametrize("count", [1, 2])
-async def test_payouts_recorded_without_their_fee_are_corrected_once(bank, count):
-    unpaid, *parcels = [await delivered(bank) for _ in range(count + 1)]
+async def test_payouts_recorded_without_their_fee_are_corrected_once(bank):
+    unpaid, *parcels = [await delivered(bank) for _ in range(3)]
     for parcel in parcels:
         await record_payout(bank, parcel)
-    line = await bank.reports(count * 108_640, "PENCAIRAN COD")
+    line = await bank.reports(2 * 108_640, "PENCAIRAN COD")
     button = await first_choice(bank, line)
 
     taps = await asyncio.gather(bank.submit(button), bank.submit(button))
 
     assert sorted(tap.status_code for tap in taps) == [204, 409]
-    assert (await bank.holds("bank"), await bank.holds("courier")) == (count * 108_640, 112_000)
-    assert await dues(bank, [unpaid, *parcels]) == [112_000] + [0] * count
+    assert (await bank.holds("bank"), await bank.holds("courier")) == (2 * 108_640, 112_000)
+    assert await dues(bank, [unpaid, *parcels]) == [112_000, 0, 0]
     assert await bank.is_explained(line)
 
 

@@ -3,8 +3,6 @@
 import re
 from urllib.parse import parse_qs, urlsplit
 
-import pytest
-
 from tests.support.bank.page import bank as bank
 from tests.support.bank.page import dues, first_choice
 from tests.support.gateway.console import owner as owner
@@ -91,10 +89,10 @@ async def test_his_receipt_that_waits_for_a_choice_hides_his_debts(bank):
     assert "Towards the debt" not in choices
 
 
-@pytest.mark.parametrize(("amount", "ago"), [(50_000, 2), (-50_000, 0)])
-async def test_older_or_outgoing_money_is_no_instalment(bank, amount, ago):
+async def test_older_or_outgoing_money_is_no_instalment(bank):
     await regular(bank, 324_500)
 
-    line = await bank.reports(amount, JOKO, ago=ago)
+    for amount, ago in [(50_000, 2), (-50_000, 0)]:
+        line = await bank.reports(amount, JOKO, ago=ago)
 
-    assert (await bank.first_button(line)).endswith("/private")
+        assert (await bank.first_button(line)).endswith("/private"), amount

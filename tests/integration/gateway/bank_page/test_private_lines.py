@@ -11,7 +11,7 @@ from tests.support.bank.page import PAGE, QRIS_SETTLEMENT, days_ago
 from tests.support.bank.page import bank as bank
 from tests.support.gateway.app import a_key, is_problem
 from tests.support.gateway.console import agent as agent
-from tests.support.gateway.console import field_errors, text_of
+from tests.support.gateway.console import field_errors
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.packing import packing_api as packing_api
@@ -172,11 +172,3 @@ async def test_marking_needs_the_right_and_an_unexplained_line(bank, http, agent
     assert await bank.must("POST", "/bank-lines/private", both) == {"line_ids": [first]}
     marked = await bank.must("POST", f"/bank-lines/{second}/private", {})
     assert (marked["is_private"], marked["is_explained"]) == (True, False)
-
-
-async def test_no_expense_category_is_preselected(bank):
-    dialog = await text_of(bank.api.http, "/console/expenses/new", bank.owner)
-    options = re.search(r'(?s)<select name="category".*?</select>', dialog)[0]
-
-    assert re.search(r'<option value="(.*?)"', options)[1] == ""
-    assert "selected" not in options

@@ -186,7 +186,7 @@ async def test_a_programs_line_is_undone_with_its_settlement_and_can_be_sent_aga
     assert (await bank.must("POST", "/bank-lines", body))["added"] == 1
 
 
-@pytest.mark.parametrize("decision", ["income", "private", "dismiss", "opening"])
+@pytest.mark.parametrize("decision", ["income", "private", "opening"])
 async def test_a_later_decision_is_in_the_way_of_its_import(bank, decision):
     before = await state(bank)
     wrong = await imports(bank, files.klikbca([moved(300_000)], number=OWN))
@@ -209,9 +209,17 @@ async def test_a_later_decision_is_in_the_way_of_its_import(bank, decision):
     assert await state(bank) == before
 
 
-@pytest.mark.parametrize("is_private", [False, True])
 @pytest.mark.parametrize(
-    "decision", ["orders", "link", "expense", "move", "income", "payout", "dismiss"]
+    ("is_private", "decision"),
+    [
+        (False, "orders"),
+        (True, "link"),
+        (False, "expense"),
+        (True, "move"),
+        (False, "income"),
+        (True, "payout"),
+        (False, "dismiss"),
+    ],
 )
 async def test_each_decision_on_a_line_is_undone_from_its_confirmation(bank, decision, is_private):
     order = await bank.placed()

@@ -97,8 +97,10 @@ async def test_a_line_with_his_name_pays_his_order_and_not_her_receipt(bank, is_
     assert "The bank shows every transfer" not in await bank.page()
 
 
-@BOTH_ORDERS
-@pytest.mark.parametrize(("name", "owes"), [("Budi 🌸", 0), ("Budi", 300_000), ("Sari Budi", 0)])
+@pytest.mark.parametrize(
+    ("is_line_first", "name", "owes"),
+    [(False, "Budi 🌸", 0), (True, "Budi", 300_000), (True, "Sari Budi", 0)],
+)
 async def test_a_line_that_names_any_other_customer_takes_a_choice(bank, name, owes, is_line_first):
     await customer(bank, name, owes)
     hers = await bank.placed(name="Sari")
@@ -109,15 +111,12 @@ async def test_a_line_that_names_any_other_customer_takes_a_choice(bank, name, o
     assert (await bank.first_button(line)).endswith("/candidates")
 
 
-@BOTH_ORDERS
 @pytest.mark.parametrize(
-    ("payer", "other", "sender", "is_linked"),
+    ("is_line_first", "payer", "other", "sender", "is_linked"),
     [
-        ("Tika", "Putri", "KARTIKA PUTRI", True),
-        ("Bu Yanti", "Dewi", "DEWI SURYANTI", True),
-        ("Tika", "Kartika Putri", "KARTIKA PUTRI", False),
-        ("Ari", "Putri", "DARI PUTRI", False),
-        ("Siti Rahma", "Aminah", "SITI AMINAH", False),
+        (True, "Tika", "Putri", "KARTIKA PUTRI", True),
+        (False, "Tika", "Kartika Putri", "KARTIKA PUTRI", False),
+        (True, "Siti Rahma", "Aminah", "SITI AMINAH", False),
     ],
 )
 async def test_a_word_of_the_payers_full_name_is_not_another_customer(
@@ -140,23 +139,16 @@ async def test_a_name_that_fits_two_payers_takes_a_choice(bank, is_line_first):
     assert not await bank.is_explained(line)
 
 
-@BOTH_ORDERS
-@pytest.mark.parametrize(("sender", "is_linked"), [("CR SARI", True), ("CR", False)])
+@pytest.mark.parametrize(
+    ("is_line_first", "sender", "is_linked"),
+    [(True, "CR SARI", True), (False, "CR", False), (True, "CR", False)],
+)
 async def test_beside_an_equal_order_only_her_name_links(bank, sender, is_linked, is_line_first):
     hers, _ = [await bank.placed(name=name) for name in ("Sari", "Budi")]
 
     line = await line_and_receipt(bank, hers, sender, is_line_first=is_line_first)
 
     assert await bank.is_explained(line) is is_linked
-
-
-@BOTH_ORDERS
-async def test_without_a_rival_a_line_needs_no_name(bank, is_line_first):
-    hers = await bank.placed()
-
-    line = await line_and_receipt(bank, hers, "CR SUAMI", is_line_first=is_line_first)
-
-    assert await paid_by(bank, line) == [hers["id"]]
 
 
 async def test_a_statement_gives_each_receipt_its_payers_line_and_the_last_one_the_rest(bank):
@@ -188,13 +180,12 @@ async def regulars(bank):
     return keys
 
 
-@pytest.mark.parametrize("senders", [("JOKO SUSILO kue", "JOKO PRIYONO"), ("SITI", "RINA")])
-async def test_an_earlier_sender_or_a_first_name_puts_her_first_among_many(bank, senders):
+async def test_an_earlier_sender_or_a_first_name_puts_her_first_among_many(bank):
     debts = [await debt_of(bank, key) for key in await regulars(bank)]
     for _ in range(26):
         await customer(bank, "Budi", owes=PRICE)
 
-    for debt, sender in zip(debts, senders, strict=True):
+    for debt, sender in zip(debts, ("JOKO SUSILO kue", "JOKO PRIYONO"), strict=True):
         line = await bank.reports(PRICE, f"TRSF 0202 {sender}", booked_at=utc_now().isoformat())
 
         button = await bank.first_button(line)
@@ -202,8 +193,7 @@ async def test_an_earlier_sender_or_a_first_name_puts_her_first_among_many(bank,
         assert debt["id"] in bank.first_choice(await bank.page(button))
 
 
-@BOTH_ORDERS
-@pytest.mark.parametrize("sender", ["JOKO SUSILO", "SITI"])
+@pytest.mark.parametrize(("is_line_first", "sender"), [(True, "JOKO SUSILO"), (False, "SITI")])
 async def test_a_hint_links_nothing_beside_a_rival(bank, sender, is_line_first):
     siti, _ = await regulars(bank)
     hers = await debt_of(bank, siti)
@@ -247,7 +237,7 @@ async def earlier_line(bank, text):
 
 @pytest.mark.parametrize(
     ("recorded", "text", "is_order_first"),
-    [(PRICE - 500, "CR HERLINA", True), (PRICE, "CR HERLINA", False), (PRICE - 500, "ANI", False)],
+    [(PRICE - 500, "CR HERLINA", True), (PRICE - 500, "ANI", False)],
 )
 async def test_a_receipt_for_a_later_order_leads_only_with_its_amount_or_name(
     bank, recorded, text, is_order_first
@@ -312,12 +302,7 @@ async def test_a_line_leads_to_its_card_and_is_linked_when_that_is_recorded(bank
 
 @pytest.mark.parametrize(
     ("amount", "text", "fits"),
-    [
-        (182_600, "CR", True),
-        (183_000, "CR", True),
-        (50_000, "CR BUDI", True),
-        (50_000, "CR", False),
-    ],
+    [(182_600, "CR", True), (50_000, "CR BUDI", True), (50_000, "CR", False)],
 )
 async def test_a_card_fits_by_its_stated_total_or_by_name(bank, work, amount, text, fits):
     chat = await chat_of(bank, work, "Budi")

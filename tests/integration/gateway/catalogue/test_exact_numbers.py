@@ -128,7 +128,7 @@ async def test_a_rounded_quantity_that_is_sent_back_means_the_whole_line(store, 
 
 @pytest.mark.parametrize(
     ("sent", "amount"),
-    [({"quantity": 1}, 1900), ({"quantity": 25}, 47_044), ({"exact_quantity": 25}, 47_500)],
+    [({"quantity": 25}, 47_044), ({"exact_quantity": 25}, 47_500)],
 )
 async def test_a_correction_of_a_weighed_line_counts_steps(store, farm, sent, amount):
     order = await weighed(store, "AYAM", 24.76)

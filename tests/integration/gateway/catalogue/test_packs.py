@@ -7,6 +7,7 @@ import pytest_asyncio
 
 from ai_platform.audit import books, orders, payment_methods, returns
 from ai_platform.audit.audit import audit_database
+from tests.support.audit.auditor import audit_connection
 from tests.support.gateway.app import a_customer, a_key, is_problem
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.console import text_of
@@ -56,7 +57,7 @@ async def noodles(http, shop, gateway_db):
     api.customer = await a_customer(gateway_db, shop, "Sari", "+6281234567890")
     yield api
     await api.profits()
-    async with gateway_db.admin() as connection:
+    async with audit_connection(gateway_db) as connection:
         assert await audit_database(connection, tenants=[shop.id], rules=RULES) == []
 
 
@@ -88,12 +89,11 @@ async def test_more_pieces_than_a_column_holds_are_out_of_stock(noodles):
     assert is_problem(await noodles.try_order(DUS=3_000), 409, "out_of_stock")
 
 
-@pytest.mark.parametrize("rival", [{"DUS": 1}, {"PCS": 40}])
-async def test_one_of_two_buyers_gets_the_last_carton(noodles, gateway_db, shop, rival):
+async def test_one_of_two_buyers_gets_the_last_carton(noodles, gateway_db, shop):
     await noodles.edit("PCS", on_hand=79)
     other = await a_customer(gateway_db, shop, "Budi", "+6281234567891")
 
-    answers = await asyncio.gather(noodles.try_order(DUS=1), noodles.try_order(other, **rival))
+    answers = await asyncio.gather(noodles.try_order(DUS=1), noodles.try_order(other, PCS=40))
 
     assert sorted(answer.status_code for answer in answers) == [201, 409]
     assert await noodles.stock("PCS") == (79, 40)

@@ -57,24 +57,22 @@ async def test_a_picture_is_taken_in_once_and_shown_to_everybody(
     assert "sandbox" in shown.headers["content-security-policy"]
 
 
-@pytest.mark.parametrize(
-    "data",
-    [
-        b"",
-        b"<html><script>alert(1)</script>",
-        b"<svg xmlns='http://www.w3.org/2000/svg'/>",
-        b"GIF89a",
-    ],
-)
 async def test_non_image_upload_is_refused(
-    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase, data: bytes
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     key = await a_key(gateway_db, shop, "products:write")
     product = await a_product(http, shop, key)
     headers = {**key, "content-type": "image/jpeg"}
-    answer = await http.post(f"{product}/images", content=data, headers=headers)
-    is_problem(answer, 422, "bad_picture")
-    assert (await http.get(product, headers=key)).json()["images"] == []
+    cases = [
+        b"",
+        b"<html><script>alert(1)</script>",
+        b"<svg xmlns='http://www.w3.org/2000/svg'/>",
+        b"GIF89a",
+    ]
+    for data in cases:
+        answer = await http.post(f"{product}/images", content=data, headers=headers)
+        is_problem(answer, 422, "bad_picture")
+        assert (await http.get(product, headers=key)).json()["images"] == [], data
 
 
 async def test_a_picture_that_is_too_large_is_refused(
@@ -86,13 +84,10 @@ async def test_a_picture_that_is_too_large_is_refused(
     assert answer.status_code == 413
 
 
-@pytest.mark.parametrize(
-    "path", ["../secret.txt", "%2e%2e/secret.txt", "..%2fsecret.txt", "x.jpg", ""]
-)
-async def test_unknown_or_traversing_media_paths_get_404(
-    http: httpx2.AsyncClient, path: str
-) -> None:
-    assert (await http.get(f"/media/{path}")).status_code == 404
+async def test_unknown_or_traversing_media_paths_get_404(http: httpx2.AsyncClient) -> None:
+    cases = ["../secret.txt", "%2e%2e/secret.txt", "..%2fsecret.txt", "x.jpg", ""]
+    for path in cases:
+        assert (await http.get(f"/media/{path}")).status_code == 404, path
 
 
 async def test_upload_without_a_media_folder_gets_503(gateway_db: TestDatabase, shop: Shop) -> None:

@@ -6,6 +6,7 @@ import pytest_asyncio
 from ai_platform.audit import books, orders, payment_methods, returns
 from ai_platform.audit.audit import audit_database
 from shared.kernel.ids import new_id
+from tests.support.audit.auditor import audit_connection
 from tests.support.gateway.app import a_customer, a_key, is_problem
 from tests.support.gateway.orders import HOME
 from tests.support.gateway.returns import idr
@@ -56,7 +57,7 @@ async def farm(http, shop, gateway_db):
     api.customer = await a_customer(gateway_db, shop, "Sari", "+6281234567890")
     yield api
     await api.profits()
-    async with gateway_db.admin() as connection:
+    async with audit_connection(gateway_db) as connection:
         assert await audit_database(connection, tenants=[shop.id], rules=RULES) == []
 
 

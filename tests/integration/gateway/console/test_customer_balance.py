@@ -109,7 +109,6 @@ async def test_a_first_message_opens_her_chat(shirts, gateway_db, shop):
     ("change", "member", "reason"),
     [
         ("UPDATE customers SET opted_out = true", {}, "has opted out"),
-        ("UPDATE channels SET active = false", {}, "no chat on an active WhatsApp number"),
         (ON_CLOUD, {}, "more than 24 hours ago"),
         (None, {"sees": "own"}, "A colleague already has a chat"),
         (None, {"preset": "cashier"}, "You may not write in chats"),

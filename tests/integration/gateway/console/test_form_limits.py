@@ -2,8 +2,6 @@
 
 import re
 
-import pytest
-
 from shared.kernel import limits
 
 
@@ -12,9 +10,8 @@ def maxlengths(html):
     return {name: int(length) for name, length in fields}
 
 
-@pytest.mark.parametrize(
-    ("page", "expected"),
-    [
+async def test_fields_take_their_limits_from_the_form_model(http, owner):
+    cases = [
         (
             "/console/settings/labels/new",
             {"name": limits.LABEL_NAME, "description": limits.LABEL_TEXT},
@@ -24,10 +21,9 @@ def maxlengths(html):
             {"phone": limits.PHONE, "name": limits.NEW_CHAT_NAME, "text": limits.MESSAGE},
         ),
         ("/console/settings/delivery/zone", {"name": limits.ZONE_NAME, "places": limits.RAW_TEXT}),
-    ],
-)
-async def test_fields_take_their_limits_from_the_form_model(http, owner, page, expected):
-    assert maxlengths((await http.get(page, headers=owner)).text) == expected
+    ]
+    for page, expected in cases:
+        assert maxlengths((await http.get(page, headers=owner)).text) == expected, page
 
 
 async def test_a_field_offers_the_domains_limit_where_the_form_takes_more(http, owner):

@@ -202,9 +202,11 @@ async def test_a_change_between_the_check_and_the_save_is_not_erased(
     assert EditForms(await text_of(http, page, owner)).all[page]["name"] == ["Nama baru"]
 
 
-@pytest.mark.parametrize("source", ["", "/console/nowhere", "/console/stream", "/health", "é ü"])
-async def test_a_damaged_version_is_refused(orders_api, open_form, product, source):
+async def test_a_damaged_version_is_refused(orders_api, open_form, product):
     save = await open_form(f"/console{product}")
 
-    assert is_conflict(await save(name="Lain", form_version=f"1 {source} /console{product}"))
-    assert (await orders_api.must("GET", product))["name"] == "Kopi Arabika"
+    cases = ["", "/console/nowhere", "/console/stream", "/health", "é ü"]
+    for source in cases:
+        saved = await save(name="Lain", form_version=f"1 {source} /console{product}")
+        assert is_conflict(saved), source
+        assert (await orders_api.must("GET", product))["name"] == "Kopi Arabika", source

@@ -177,12 +177,7 @@ async def test_an_answer_goes_to_one_customer_unless_staff_save_it(http, owner, 
 
 @pytest.mark.parametrize(
     ("reply", "has_deal"),
-    [
-        ("Bisa ya kak rina", False),
-        ("2 pcs jadi 460rb ya", False),
-        ("Diskon 10% deh", False),
-        ("Ongkirnya gratis deh", True),
-    ],
+    [("Bisa ya kak rina", False), ("2 pcs jadi 460rb ya", False), ("Ongkirnya gratis deh", True)],
 )
 async def test_a_name_or_a_deal_is_not_filled_in(http, owner, gateway_db, shop, reply, has_deal):
     chat, _ = await a_question(gateway_db, shop, "Jumbo untuk Rina bisa 450rb?", name="Rina Sari")

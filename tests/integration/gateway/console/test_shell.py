@@ -35,13 +35,12 @@ async def test_the_language_follows_the_browser_until_the_member_sets_one(http, 
     assert await heading(**INDONESIAN) == "Pengaturan"
 
 
-@pytest.mark.parametrize(
-    "path", ["/console/nothing", f"/console/inbox/{UUID(int=1)}", "/console/inbox/x", "/pay/typo"]
-)
-async def test_a_browser_gets_an_error_page_in_its_language(http, owner, path):
-    page = await http.get(path, headers=owner | BROWSER | INDONESIAN)
-    assert page.status_code == 404
-    assert "<h1>Tidak ditemukan</h1>" in page.text
+async def test_a_browser_gets_an_error_page_in_its_language(http, owner):
+    cases = ["/console/nothing", f"/console/inbox/{UUID(int=1)}", "/console/inbox/x", "/pay/typo"]
+    for path in cases:
+        page = await http.get(path, headers=owner | BROWSER | INDONESIAN)
+        assert page.status_code == 404, path
+        assert "<h1>Tidak ditemukan</h1>" in page.text, path
 
 
 async def test_the_rest_api_answers_a_browser_with_an_english_problem(http):
@@ -62,24 +61,21 @@ async def test_a_refused_form_names_the_field_in_the_members_language(http, owne
     assert list(await refused("/console/password", new_password="a\0b")) == ["new_password"]
 
 
-@pytest.mark.parametrize(
-    ("code", "shown"),
-    [(463, "WhatsApp membatasi nomor ini"), (475, "Jatah kontak baru"), (403, "(error 403)")],
-)
 async def test_whatsapps_restrictions_are_explained_in_the_members_language(
-    http, gateway_db, shop, owner, code, shown
+    http, gateway_db, shop, owner
 ):
     chat = await rows.a_conversation(gateway_db, shop.id, shop.channel_id)
     send = await rows.a_send(gateway_db, chat, kind="notice", queued=False)
     await gateway_db.execute(
         "UPDATE sends SET state = 'failed', ended_at = now(), error_code = 'send_refused',"
         " error_detail = $2 WHERE id = $1",
-        *(send, rejection_reason({"exception": {"message": f"server returned error {code}"}})),
+        send,
+        rejection_reason({"exception": {"message": "server returned error 463"}}),
     )
 
     page = await http.get(f"/console/inbox/{chat.id}", headers=owner | INDONESIAN)
 
-    assert shown in page.text
+    assert "WhatsApp membatasi nomor ini" in page.text
 
 
 async def test_a_disconnected_number_shows_a_banner(http, gateway_db, shop, owner, agent):

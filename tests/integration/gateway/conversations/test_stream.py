@@ -107,11 +107,11 @@ async def test_a_key_hears_of_what_it_may_read(
     assert (await anext(stream)).name == "order.paid"
 
 
-@pytest.mark.parametrize("place", ["x", "1-x", "99999999999999999999-" + "0" * 32])
 async def test_invalid_cursor_gets_422(
-    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase, place: str
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     key = await a_key(gateway_db, shop)
-    answer = await http.get("/v1/stream", headers=key | {"last-event-id": place})
-    is_problem(answer, 422, "bad_cursor")
-    is_problem(await http.get("/v1/stream"), 401, "unauthorized")
+    for place in ["x", "1-x", "99999999999999999999-" + "0" * 32]:
+        answer = await http.get("/v1/stream", headers=key | {"last-event-id": place})
+        is_problem(answer, 422, "bad_cursor")
+        is_problem(await http.get("/v1/stream"), 401, "unauthorized")

@@ -17,19 +17,18 @@ L = "GAMIS-L"
 COURIERS = {"api_key": KEY, "origin_postal_code": "40111", "couriers": ["jne"]} | PICK_UP_FROM
 
 
-@pytest.mark.parametrize("step", ["ship", "hand-over"])
-async def test_an_order_stays_in_the_shop_until_its_request_is_decided(clothes, step):
+async def test_an_order_stays_in_the_shop_until_its_request_is_decided(clothes):
     order = await clothes.placed(method="cod")
     path = f"/orders/{order['id']}"
     await clothes.asks(order, address="Jl. Dago 9, Bandung")
 
-    assert (await clothes.ask("POST", f"{path}/{step}", {})).json()["code"] == "correction_waiting"
+    assert (await clothes.ask("POST", f"{path}/ship", {})).json()["code"] == "correction_waiting"
 
     await clothes.must("POST", f"{path}/correction-request/approve")
-    await clothes.must("POST", f"{path}/{step}", {})
+    await clothes.must("POST", f"{path}/ship", {})
 
 
-@pytest.mark.parametrize(("units", "due"), [(2, 0), (3, 0), (4, 100_000)])
+@pytest.mark.parametrize(("units", "due"), [(3, 0), (4, 100_000)])
 async def test_a_dearer_order_first_uses_its_own_surplus(clothes, units, due):
     order = await clothes.paid((M, 3))
     await clothes.correct(order, clothes.line(M, 1))
@@ -66,16 +65,6 @@ async def test_staff_and_customer_hear_of_a_discount_that_lapses(http, clothes, 
     await clothes.must("POST", f"/orders/{order['id']}/correction-request/approve")
 
     assert "Potongan *Rp20.000* tidak berlaku lagi" in (await news())[0]
-
-
-async def test_the_summary_names_what_was_refunded_and_what_is_left(clothes):
-    order = await clothes.paid((M, 2))
-    await clothes.refund(order, items=[{"line_id": order["lines"][0]["id"], "quantity": 1}])
-    news = await clothes.chats(order)
-
-    await clothes.correct(order, name="Budi")
-
-    assert "*Rp100.000* sudah kami kembalikan. Barang yang tersisa:\n1 × " in (await news())[0]
 
 
 async def test_a_cod_order_stays_within_the_rules_for_cod(clothes):

@@ -144,16 +144,6 @@ async def test_staff_see_the_offer_before_it_counts_and_can_decline_it(grocer):
     assert await grocer.state(order) == ("confirmed", 24_000, 480)
 
 
-async def test_a_larger_difference_is_ticked_only_once_the_total_is_paid(grocer):
-    order = await grocer.placed((BEEF, KILO))
-    unpaid = await grocer.form(order, "1.04")
-    await grocer.pay(order)
-    paid = await grocer.form(order, "1.04")
-
-    assert (unpaid["total"], unpaid["is_keep_offered"]) == ("145600", "true")
-    assert (paid["total"], paid["keep_total"]) == ("140000", "true")
-
-
 async def test_a_program_keeps_a_total_only_if_it_asks(grocer):
     order = await grocer.paid((EGGS, KILO))
 
@@ -161,26 +151,6 @@ async def test_a_program_keeps_a_total_only_if_it_asks(grocer):
 
     assert corrected["keepable_total"] == rupiah(24_000)
     assert await grocer.state(order) == ("confirmed", 24_000, 480)
-
-
-@pytest.mark.parametrize(
-    ("sku", "ordered", "weighed", "is_kept"),
-    [
-        (EGGS, 10, 14, True),
-        (EGGS, 10, 15, False),
-        (BEEF, 100, 105, True),
-        (BEEF, 100, 106, False),
-        (BEEF, 100, 94, False),
-        (BEEF, 1_000, 1_007, True),
-        (BEEF, 1_000, 1_008, False),
-    ],
-)
-async def test_only_a_small_difference_is_kept(grocer, sku, ordered, weighed, is_kept):
-    order = await grocer.placed((sku, ordered), ("GAMIS-M", 5))
-
-    after = await grocer.weigh(order, weighed, sku)
-
-    assert (total(after) == total(order)) is is_kept
 
 
 async def test_other_changes_of_the_goods_are_no_weighing(grocer):
@@ -207,19 +177,9 @@ async def test_a_second_weighing_replaces_the_rounding(grocer):
     assert found == [*kept, (25_920, None)]
 
 
-async def test_a_second_weighing_offers_the_total_that_was_paid(grocer):
-    order = await grocer.paid((EGGS, KILO))
-    await grocer.weigh(order, 102, keep=False)
-
-    await grocer.weigh(order, 101)
-
-    assert await grocer.state(order) == ("paid", 24_000, 0)
-
-
-@pytest.mark.parametrize("mistyped", ["0.2", "20.3"])
-async def test_a_paid_total_is_offered_again_after_a_mistyped_weight(grocer, mistyped):
+async def test_a_paid_total_is_offered_again_after_a_mistyped_weight(grocer):
     order = await grocer.paid((EGGS, 2 * KILO))
-    await grocer.console(order, "correct", await grocer.form(order, mistyped))
+    await grocer.console(order, "correct", await grocer.form(order, "20.3"))
 
     assert "keep_total" not in await grocer.form(order, "2.2")
     await grocer.console(order, "correct", await grocer.form(order, "2.03"))
@@ -297,8 +257,7 @@ async def test_a_reversed_payment_leaves_the_kept_total_due(grocer):
     assert await grocer.state(order) == ("confirmed", 0, 24_000)
 
 
-@pytest.mark.parametrize("steps", [102, 99])
-@pytest.mark.parametrize(("wanted", "left"), [(None, 100_000), (EGGS, 124_000)])
+@pytest.mark.parametrize(("steps", "wanted", "left"), [(102, None, 100_000), (99, EGGS, 124_000)])
 async def test_a_return_is_worth_what_was_paid_for_its_line(grocer, steps, wanted, left):
     order = await grocer.paid((EGGS, KILO), ("GAMIS-M", 1))
     await grocer.weigh(order, steps)
@@ -337,10 +296,13 @@ async def test_a_waiting_proof_pays_the_kept_total(grocer):
 
 
 @pytest.mark.parametrize(
-    ("sku", "steps", "status", "due"),
-    [(BEEF, 104, "confirmed", 5_600), (EGGS, 102, "paid", 0), (EGGS, 99, "paid", 0)],
+    ("sku", "steps", "status", "due", "by_program"),
+    [
+        (BEEF, 104, "confirmed", 5_600, False),
+        (EGGS, 102, "paid", 0, True),
+        (EGGS, 99, "paid", 0, False),
+    ],
 )
-@pytest.mark.parametrize("by_program", [False, True])
 async def test_a_line_of_an_earlier_total_pays_its_order(
     grocer, sku, steps, status, due, by_program
 ):

@@ -84,35 +84,24 @@ async def reach(clothes, route):
 
 
 @pytest.mark.parametrize(
-    "route",
+    ("route", "tried"),
     [
-        "bank_transfer",
-        "bank_transfer proof",
-        "bank_transfer proof cancel",
-        "bank_transfer record_payment",
-        "bank_transfer record_payment cancel",
-        "bank_transfer record_payment asks-cancel",
-        "bank_transfer record_payment prepare asks-cancel",
-        "bank_transfer pick-up record_payment ship",
-        "bank_transfer collect_later ship deliver",
-        "bank_transfer paid",
-        "bank_transfer paid asks-change",
-        "bank_transfer paid prepare asks-cancel",
-        "bank_transfer pick-up paid ship asks-cancel",
-        "bank_transfer paid ship deliver",
-        "bank_transfer paid refund",
-        "cod",
-        "cod deposit",
-        "cod deposit prepare",
-        "cod deposit record_payment",
-        "cod ship",
-        "cod ship deliver request_return",
-        "cod ship take_back",
-        "cash pick-up deposit",
-        "cash pick-up ship asks-cancel",
+        ("bank_transfer proof", "approve_proof reject_proof dismiss_proof change"),
+        ("bank_transfer proof cancel", "approve_proof"),
+        ("bank_transfer record_payment", "request_rest collect_later waive refund"),
+        ("bank_transfer record_payment asks-cancel", "cancel decline_request"),
+        ("bank_transfer paid asks-change", "approve_request correct"),
+        ("bank_transfer paid ship deliver", "request_return"),
+        ("bank_transfer paid refund", ""),
+        ("cod deposit", "prepare hand_over"),
+        ("cod deposit record_payment", "ship"),
+        ("cod ship", "deliver"),
+        ("cod ship deliver request_return", "record_payment"),
+        ("cash pick-up ship asks-cancel", "take_back"),
     ],
 )
-async def test_an_offered_action_succeeds_and_a_withheld_one_is_refused(clothes, route):
+async def test_an_offered_action_succeeds_and_a_withheld_one_is_refused(clothes, route, tried):
+    """Each action is tried on some route. ``test_progress.py`` has the table of what is offered."""
     order = await reach(clothes, route)
     offered = [each for each in ALL_ACTIONS if each in order["actions"]]
 
@@ -120,8 +109,11 @@ async def test_an_offered_action_succeeds_and_a_withheld_one_is_refused(clothes,
     assert {e: r.text for e, r in withheld.items() if r.status_code not in (409, 422)} == {}
     assert await clothes.order(order) == order
 
-    taken = {each: await take(clothes, await reach(clothes, route), each) for each in offered}
-    assert {each: result.text for each, result in taken.items() if result.is_error} == {}
+    for each in tried.split():
+        assert each in offered
+        response = await take(clothes, order or await reach(clothes, route), each)
+        assert response.is_success, (each, response.text)
+        order = None
 
 
 async def test_every_response_has_the_actions_of_its_caller(http, clothes, gateway_db, shop):

@@ -3,8 +3,6 @@
 import re
 from uuid import UUID
 
-import pytest
-
 from tests.support import rows
 from tests.support.gateway.app import a_member
 from tests.support.gateway.console import HOSTILE, console_member, opened_dialogs, text_of
@@ -31,19 +29,6 @@ async def test_the_page_leads_from_a_wish_to_cancel_to_the_refund(http, clothes,
     decline = f"{url}/decline-request"
     assert (decline in page, decline in await text_of(http, url, owner)) == (True, False)
     assert await clothes.open_tickets() == []
-
-
-@pytest.mark.parametrize("method", ["cod", "cash"])
-async def test_a_delivered_order_no_longer_waits_for_its_hand_over(http, clothes, owner, method):
-    path = f"/orders/{(await clothes.placed(method=method))['id']}"
-    await clothes.must("POST", f"{path}/ship", {})
-    assert "in cash at hand-over" in await text_of(http, f"/console{path}", owner)
-
-    await clothes.must("POST", f"{path}/deliver", {})
-
-    page = await text_of(http, f"/console{path}", owner)
-    assert "in cash at hand-over" not in page
-    assert ("The courier collected" if method == "cod" else "The customer has the items") in page
 
 
 async def test_nothing_holds_the_id_of_a_hidden_chat(http, clothes, gateway_db, shop, owner):

@@ -2,8 +2,6 @@
 
 from decimal import Decimal
 
-import pytest
-
 from commerce_agent.domain.value_objects.reports.cost_rates import CostRates
 from shared.kernel.money import Money
 from tests.support.gateway.app import is_problem
@@ -68,7 +66,7 @@ async def test_a_rate_is_never_read_a_thousand_times_too_large(
     assert await saved("usd", "4,2150") == await saved("usd", "4,215") == "4.215"
 
 
-@pytest.mark.parametrize("rate", [0, -1, "1e999999", "1e-999999", "NaN", True])
-async def test_rest_refuses_a_bad_rate(orders_api, rate):
-    response = await orders_api.ask("PUT", "/cost-rates", {"usd": rate})
-    is_problem(response, 422, "validation_failed" if rate in ("NaN", True) else "bad_rate")
+async def test_rest_refuses_a_bad_rate(orders_api):
+    for rate in [0, -1, "1e999999", "1e-999999", "NaN", True]:
+        response = await orders_api.ask("PUT", "/cost-rates", {"usd": rate})
+        is_problem(response, 422, "validation_failed" if rate in ("NaN", True) else "bad_rate")

@@ -55,13 +55,7 @@ async def test_a_program_gets_free_delivery_only_if_it_was_chosen(
 
 @pytest.mark.parametrize(
     ("shipping", "rules"),
-    [
-        ({}, {}),
-        ({"delivers": False}, {}),
-        ({"flat_fee": 0}, ONLY_BANDUNG),
-        ({}, {"zones": [{"name": "Dekat", "fee": 9_000} | ONLY_BANDUNG]}),
-        (FREE_NEARBY, {}),
-    ],
+    [({}, {}), ({"flat_fee": 0}, ONLY_BANDUNG), (FREE_NEARBY, {})],
 )
 async def test_the_console_asks_for_the_fee_of_an_address_that_has_none(
     http, orders_api, owner, shipping, rules

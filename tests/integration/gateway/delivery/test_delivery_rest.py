@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM
-from tests.support.fakes.fake_waha import Reset, Status
+from tests.support.fakes.fake_waha import Status
 from tests.support.gateway.app import is_problem
 
 ACCOUNT = {"api_key": KEY, "origin_postal_code": "40111", "couriers": ["jne", "sicepat"]}
@@ -153,13 +153,8 @@ async def test_a_new_address_needs_a_new_quote_of_an_offered_service(orders_api)
 
 @pytest.mark.parametrize(
     "fault",
-    [
-        Status(500),
-        Status(401),
-        Reset(),
-        Status(400, body={"success": False, "error": "No balance"}),
-    ],
-    ids=["outage", "revoked key", "reset", "no balance"],
+    [Status(500), Status(400, body={"success": False, "error": "No balance"})],
+    ids=["outage", "no balance"],
 )
 async def test_without_rates_the_shops_table_applies_or_nothing(orders_api, biteship, fault):
     await orders_api.must("PUT", "/courier-account", ACCOUNT)

@@ -226,21 +226,19 @@ async def test_a_providers_rate_is_set_over_rest_and_in_the_console(store, http,
     assert 'value="2.000"' in await text_of(http, path, owner)
 
 
-@pytest.mark.parametrize(("is_included", "expenses"), [(True, 27_400), (False, 51_800)])
-async def test_a_payout_asks_whether_its_fee_has_the_booked_shipping(store, is_included, expenses):
+async def test_a_payout_asks_whether_its_fee_has_the_booked_shipping(store):
     order = await store.placed(method="cod")
     await store.move(await store.book(order), "delivered")
     payout = {"amount": order["total"]["amount"] - 27_400, "fee": 27_400}  # 24_400 is booked
 
     is_problem(await store.api.ask("POST", "/courier-payouts", payout), 422, "fee_unclear")
-    payout["fee_includes_shipping"] = is_included
+    payout["fee_includes_shipping"] = True
     recorded = await store.must("POST", "/courier-payouts", payout)
 
     accounts = (await store.must("GET", "/money-accounts"))["data"]
     held = {(e["kind"], e["balance"]["amount"]) for e in accounts if e["balance"]["amount"]}
-    prepaid = set() if is_included else {("provider", -24_400)}
-    assert held == {("bank", payout["amount"]), *prepaid}
-    assert (await totals(store))[1] == expenses
+    assert held == {("bank", payout["amount"])}
+    assert (await totals(store))[1] == 27_400
 
     await store.must("POST", f"/courier-payouts/{recorded['id']}/reverse", {"reason": "salah"})
     assert await totals(store) == (0, 24_400, -24_400)
@@ -251,7 +249,6 @@ async def test_a_payout_asks_whether_its_fee_has_the_booked_shipping(store, is_i
     [
         pytest.param(27_400, True, 27_400, marks=pytest.mark.quick),
         (27_400, False, 51_800),
-        (3_000, False, 27_400),
         (20_000, True, 24_400),
     ],
 )

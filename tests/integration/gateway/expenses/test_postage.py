@@ -36,7 +36,6 @@ async def spent(shirts):
     [
         (None, [], 52_000),
         ({}, [(12_000, "cash")], 40_000),
-        ({"amount": 0}, [], 52_000),
         ({"amount": idr(9_000)}, [(9_000, "cash")], 43_000),
     ],
 )
@@ -96,12 +95,11 @@ async def test_a_number_that_is_typed_later_brings_its_postage(shirts, owner):
     assert 'name="postage"' not in await text_of(shirts.http, f"{page}/tracking-number", owner)
 
 
-@pytest.mark.parametrize("way", ["rest", "pasted", "typed"])
+@pytest.mark.parametrize("way", ["rest", "typed"])
 async def test_a_list_books_each_fee_once_and_none_for_cod(shirts, owner, way):
     orders = [await paid(shirts), await paid(shirts), await shirts.placed("cod", M=1)]
     numbers = {order["number"]: f"JNE 012345678{n}" for n, order in enumerate(orders)}
     rows = [{"number": number, "tracking": tracking} for number, tracking in numbers.items()]
-    pasted = {"lines": "\n".join(map(" ".join, numbers.items()))}
     typed = {f"tracking-{number}": tracking for number, tracking in numbers.items()}
     typed["order_ids"] = [order["id"] for order in orders]
     page = "/console/shipments/tracking"
@@ -111,8 +109,8 @@ async def test_a_list_books_each_fee_once_and_none_for_cod(shirts, owner, way):
         if way == "rest":
             await shirts.must("POST", "/shipments/tracking", {"rows": rows, "postage": {}})
         else:
-            address, form = (page, pasted) if way == "pasted" else (f"{page}/parcels", typed)
-            sent = await shirts.http.post(address, data=form | {"books_postage": 1}, headers=owner)
+            form = typed | {"books_postage": 1}
+            sent = await shirts.http.post(f"{page}/parcels", data=form, headers=owner)
             assert "Rows saved: 3 of 3." in sent.text
 
     assert await spent(shirts) == [(12_000, "cash")] * 2

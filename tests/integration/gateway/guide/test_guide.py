@@ -53,11 +53,11 @@ async def test_staff_reach_every_page_and_picture_by_its_links(http, agent):
         assert (await http.get(picture, headers=agent)).content[8:12] == b"WEBP"
 
 
-@pytest.mark.parametrize(
-    "path", ["nothing", "produk.md", "gambar/nothing.webp", "gambar/..%2Fai.md"]
-)
-async def test_other_names_are_not_found(http, owner, path):
-    assert (await http.get(f"/console/guide/{path}", headers=owner | BROWSER)).status_code == 404
+async def test_other_names_are_not_found(http, owner):
+    cases = ["nothing", "produk.md", "gambar/nothing.webp", "gambar/..%2Fai.md"]
+    for path in cases:
+        response = await http.get(f"/console/guide/{path}", headers=owner | BROWSER)
+        assert response.status_code == 404, path
 
 
 async def test_a_console_page_links_to_its_own_page_of_the_guide(http, owner):

@@ -187,13 +187,15 @@ async def test_a_secret_in_a_kept_answer_is_not_readable_in_the_database(
     assert again.json()["webhook_secret"] == secret
 
 
-@pytest.mark.parametrize("bad", ["", '""', "x" * 201, "kopi☕".encode(), "a\tb"])
 async def test_a_bad_key_is_refused(
-    bad: str, http: httpx2.AsyncClient, shop: Shop, key: dict[str, str], gateway_db: TestDatabase
+    http: httpx2.AsyncClient, shop: Shop, key: dict[str, str], gateway_db: TestDatabase
 ) -> None:
-    answer = await http.post(products(shop), json=DRAFT, headers={**key, "idempotency-key": bad})
-    is_problem(answer, 400, "bad_request")
-    assert await count(gateway_db, shop) == 0
+    for bad in ["", '""', "x" * 201, "kopi☕".encode(), "a\tb"]:
+        answer = await http.post(
+            products(shop), json=DRAFT, headers={**key, "idempotency-key": bad}
+        )
+        is_problem(answer, 400, "bad_request")
+        assert await count(gateway_db, shop) == 0, bad
 
 
 async def test_unauthenticated_request_stores_no_key(

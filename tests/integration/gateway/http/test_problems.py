@@ -53,30 +53,25 @@ async def test_malformed_json_gets_422(
     assert problem["errors"] == [{"pointer": "#", "detail": "this is not JSON"}]
 
 
-@pytest.mark.parametrize(
-    ("path", "unknown", "detail"),
-    [
-        ("/v1/jobs?stauts=FAILED&limit=1", "stauts", "did you mean status?"),
-        ("/v1/jobs?metadata=7", "metadata", "Unknown parameter"),
-        ("/v1/crm/tickets?offset=5", "offset", "Unknown parameter"),
-        ("/v1/llm-budget?Limit", "Limit", "Unknown parameter"),
-        (f"/v1/jobs?{'x' * 5000}=1", "x" * 100, "Unknown parameter"),
-    ],
-)
 async def test_parameters_that_nobody_knows_are_refused(
-    path: str,
-    unknown: str,
-    detail: str,
     http: httpx2.AsyncClient,
     shop: Shop,
     gateway_db: TestDatabase,
 ) -> None:
     """Passed over, a filter with a typo in its name would list everything."""
-    answer = await http.get(path, headers=await a_key(gateway_db, shop))
-    [error] = is_problem(answer, 422, "validation_failed")["errors"]
-    assert (error["in"], error["parameter"]) == ("query", unknown)
-    assert error["detail"].endswith(detail)
-    is_problem(await http.get(path), 401, "unauthorized")
+    cases = [
+        ("/v1/jobs?stauts=FAILED&limit=1", "stauts", "did you mean status?"),
+        ("/v1/jobs?metadata=7", "metadata", "Unknown parameter"),
+        ("/v1/crm/tickets?offset=5", "offset", "Unknown parameter"),
+        ("/v1/llm-budget?Limit", "Limit", "Unknown parameter"),
+        (f"/v1/jobs?{'x' * 5000}=1", "x" * 100, "Unknown parameter"),
+    ]
+    for path, unknown, detail in cases:
+        answer = await http.get(path, headers=await a_key(gateway_db, shop))
+        [error] = is_problem(answer, 422, "validation_failed")["errors"]
+        assert (error["in"], error["parameter"]) == ("query", unknown), path
+        assert error["detail"].endswith(detail), path
+        is_problem(await http.get(path), 401, "unauthorized")
 
 
 async def test_pages_probes_and_webhooks_take_any_parameter(
@@ -112,20 +107,20 @@ HOSTILE = {
 }
 
 
-@pytest.mark.parametrize("kind", HOSTILE)
 async def test_hostile_json_is_refused_and_changes_nothing(
-    kind: str, http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     headers = {**await a_key(gateway_db, shop), "content-type": "application/json"}
-    answer = await http.post(
-        f"/v1/crm/tenants/{shop.id}/products", headers=headers, content=HOSTILE[kind]
-    )
-    assert answer.status_code in (400, 422)
-    assert answer.headers["content-type"] == "application/problem+json"
-    assert (
-        await gateway_db.fetchval("SELECT count(*) FROM products WHERE tenant_id = $1", shop.id)
-        == 0
-    )
+    for kind in HOSTILE:
+        answer = await http.post(
+            f"/v1/crm/tenants/{shop.id}/products", headers=headers, content=HOSTILE[kind]
+        )
+        assert answer.status_code in (400, 422), kind
+        assert answer.headers["content-type"] == "application/problem+json", kind
+        assert (
+            await gateway_db.fetchval("SELECT count(*) FROM products WHERE tenant_id = $1", shop.id)
+            == 0
+        ), kind
 
 
 @pytest.mark.parametrize("path", ["/v1/crm/tenants?cursor=%00", "/v1/crm/tenants/a%00b"])

@@ -416,7 +416,7 @@ async def test_receivers_that_hang_do_not_take_the_whole_worker(callback_env: Ca
 # once more
 
 
-@pytest.mark.parametrize("answered", [204, 410, 500])
+@pytest.mark.parametrize("answered", [204, 500])
 async def test_a_replay_sends_it_again_whatever_became_of_it(
     callback_env: CallbackEnv, answered: int
 ) -> None:

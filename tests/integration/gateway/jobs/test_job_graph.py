@@ -67,9 +67,10 @@ async def test_an_ended_job_may_still_learn_other_things(test_database: TestData
     assert await test_database.fetchval("SELECT tokens_in FROM jobs") == 7
 
 
-@pytest.mark.parametrize(
-    ("change", "constraint"),
-    [
+async def test_a_row_that_contradicts_itself_is_refused(test_database: TestDatabase) -> None:
+    await test_database.execute(_INSERT, new_id(), "QUEUED")
+    before = await test_database.fetch("SELECT * FROM jobs")
+    cases = [
         ("result = 'x'", "ck_jobs_completed_has_result"),
         ("error_code = 'x'", "ck_jobs_failed_has_code"),
         ("finished_at = platform_now()", "ck_jobs_final_has_end"),
@@ -83,14 +84,9 @@ async def test_an_ended_job_may_still_learn_other_things(test_database: TestData
         ("pipeline = 'both'", "ck_jobs_pipeline"),
         ("agent_type = 'moderation'", "ck_jobs_agent_type"),
         ("cost_nanos = -1", "ck_jobs_usage"),
-    ],
-)
-async def test_a_row_that_contradicts_itself_is_refused(
-    test_database: TestDatabase, change: str, constraint: str
-) -> None:
-    await test_database.execute(_INSERT, new_id(), "QUEUED")
-    before = await test_database.fetch("SELECT * FROM jobs")
-    with pytest.raises(asyncpg.CheckViolationError) as refused:
-        await test_database.execute(f"UPDATE jobs SET {change}")
-    assert refused.value.constraint_name == constraint
-    assert await test_database.fetch("SELECT * FROM jobs") == before
+    ]
+    for change, constraint in cases:
+        with pytest.raises(asyncpg.CheckViolationError) as refused:
+            await test_database.execute(f"UPDATE jobs SET {change}")
+        assert refused.value.constraint_name == constraint, change
+        assert await test_database.fetch("SELECT * FROM jobs") == before, change

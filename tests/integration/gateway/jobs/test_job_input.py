@@ -1,7 +1,5 @@
 """Input that a job cannot use is refused, with the name of its field."""
 
-import pytest
-
 from tests.support.gateway.app import a_key
 from tests.support.llm.job_api import file_part, image_part, user
 
@@ -17,9 +15,9 @@ def with_schema(schema):
     return {"type": "json_schema", "json_schema": {"name": "a", "schema": schema}}
 
 
-@pytest.mark.parametrize(
-    ("body", "field"),
-    [
+async def test_unusable_input_is_refused_by_name(http, gateway_db, shop):
+    key = await a_key(gateway_db, shop)
+    cases = [
         ({}, "#/prompt"),
         ({"prompt": "Hai", "messages": HI}, "#/prompt"),
         ({"messages": [user(" ")]}, "#/messages"),
@@ -75,14 +73,13 @@ def with_schema(schema):
             },
             "fallback_on_error",
         ),
-    ],
-)
-async def test_unusable_input_is_refused_by_name(http, gateway_db, shop, body, field):
-    key = await a_key(gateway_db, shop)
-    answer = await http.post("/v1/jobs", json={"config_name": "offline"} | body, headers=key)
+    ]
+    for body, field in cases:
+        answer = await http.post("/v1/jobs", json={"config_name": "offline"} | body, headers=key)
 
-    assert answer.status_code == 422, answer.text
-    problem = answer.json()
-    named = [each["pointer"] for each in problem.get("errors", ())] or [problem["data"]["field"]]
-    assert named == [field]
+        assert answer.status_code == 422, (field, answer.text)
+        problem = answer.json()
+        pointers = [each["pointer"] for each in problem.get("errors", ())]
+        assert (pointers or [problem["data"]["field"]]) == [field]
+
     assert (await http.get("/v1/jobs", headers=key)).json()["data"] == []

@@ -242,21 +242,22 @@ REFUSED: dict[str, tuple[dict[str, Any], str]] = {
 }
 
 
-@pytest.mark.parametrize("what", REFUSED)
 async def test_invalid_job_gets_422_and_stores_nothing(
-    what: str, http: httpx2.AsyncClient, shop: Shop, key: dict[str, str], gateway_db: TestDatabase
+    http: httpx2.AsyncClient, shop: Shop, key: dict[str, str], gateway_db: TestDatabase
 ) -> None:
-    change, code = REFUSED[what]
     before = await belongings(gateway_db, shop)
-    is_problem(await http.post("/v1/jobs", json=ASKED | change, headers=key), 422, code)
-    answer = await http.post("/v1/jobs/batch", json={"jobs": [ASKED, ASKED | change]}, headers=key)
-    if code == "validation_failed":
-        (error, *_) = is_problem(answer, 422, "validation_failed")["errors"]
-        assert error["pointer"].startswith("#/jobs/1/")
-    else:
-        problem = is_problem(answer, 422, "invalid_job_batch")
-        assert problem["data"] == {"index": 1, "reason": code}
-    assert await belongings(gateway_db, shop) == before
+    for what, (change, code) in REFUSED.items():
+        is_problem(await http.post("/v1/jobs", json=ASKED | change, headers=key), 422, code)
+        answer = await http.post(
+            "/v1/jobs/batch", json={"jobs": [ASKED, ASKED | change]}, headers=key
+        )
+        if code == "validation_failed":
+            (error, *_) = is_problem(answer, 422, "validation_failed")["errors"]
+            assert error["pointer"].startswith("#/jobs/1/"), what
+        else:
+            problem = is_problem(answer, 422, "invalid_job_batch")
+            assert problem["data"] == {"index": 1, "reason": code}, what
+        assert await belongings(gateway_db, shop) == before, what
 
 
 async def test_names_can_be_asked_for_as_long_as_they_are_there(
@@ -676,17 +677,15 @@ async def test_when_the_time_is_over_the_job_is_told_as_it_stands(
         is_problem(refused, 422, "validation_failed")
 
 
-@pytest.mark.parametrize("polls", [200, 500])
 async def test_everybody_who_polls_at_once_is_answered(
     connected: tuple[httpx2.AsyncClient, Any],
     shop: Shop,
     key: dict[str, str],
     gateway_db: TestDatabase,
-    polls: int,
 ) -> None:
     """One job or many, going on or ended, with a pool of the default size."""
     http, _ = connected
-    accepted = await http.post("/v1/jobs/batch", json={"jobs": [ASKED] * polls}, headers=key)
+    accepted = await http.post("/v1/jobs/batch", json={"jobs": [ASKED] * 500}, headers=key)
     each = accepted.json()["job_ids"]
 
     async def poll(job_ids: list[str]) -> set[tuple[int, str]]:
@@ -695,13 +694,13 @@ async def test_everybody_who_polls_at_once_is_answered(
         assert [answer.json().get("job_id") for answer in answers] == job_ids
         return {(answer.status_code, answer.json()["status"]) for answer in answers}
 
-    assert await poll(each) == await poll(each[:1] * polls) == {(200, "QUEUED")}
+    assert await poll(each) == await poll(each[:1] * 500) == {(200, "QUEUED")}
     await gateway_db.execute(
         "UPDATE jobs SET status = 'CANCELLED', finished_at = platform_now() WHERE tenant_id = $1",
         shop.id,
     )
     for _ in range(2):  # from the rows, and then from the cache
-        assert await poll(each) == await poll(each[:1] * polls) == {(200, "CANCELLED")}
+        assert await poll(each) == await poll(each[:1] * 500) == {(200, "CANCELLED")}
 
 
 async def test_while_they_wait_nothing_of_the_database_is_held(

@@ -277,26 +277,22 @@ async def test_timestamps_come_from_the_database_clock(
     assert (await look(accepted.job_id)) == cancelled
 
 
-@pytest.mark.parametrize(
-    ("changes", "error"),
-    [
+async def test_invalid_job_stores_nothing(work: OPEN, test_database: TestDatabase) -> None:
+    before = await everything(test_database)
+    cases = [
         ({"prompt": " "}, InvalidPrompt),
         ({"prompt": "a\0b"}, InvalidPrompt),
         ({"priority": 11}, InvalidJob),
         ({"deadline_seconds": float("nan")}, InvalidJob),
         ({"deadline_seconds": 1e300}, InvalidJob),
         ({"context": {"a": "\0"}}, InvalidData),
-    ],
-)
-async def test_invalid_job_stores_nothing(
-    work: OPEN, test_database: TestDatabase, changes: dict[str, Any], error: type[Exception]
-) -> None:
-    before = await everything(test_database)
-    async with work() as unit:
-        with pytest.raises(error):
-            await unit.jobs.submit_job(replace(ASKED, **changes))
-        await unit.commit()
-    assert await everything(test_database) == before
+    ]
+    for changes, error in cases:
+        async with work() as unit:
+            with pytest.raises(error):
+                await unit.jobs.submit_job(replace(ASKED, **changes))
+            await unit.commit()
+        assert await everything(test_database) == before, changes
 
 
 @pytest.mark.parametrize("stands", [(), ("PROCESSING",), ("PROCESSING", "RETRYING")])
@@ -555,25 +551,21 @@ async def test_a_batch_counts_where_its_jobs_stand(work: OPEN, test_database: Te
     )
 
 
-@pytest.mark.parametrize(
-    ("dtos", "data"),
-    [
+async def test_a_batch_is_refused_whole(work: OPEN, test_database: TestDatabase) -> None:
+    before = await everything(test_database)
+    cases = [
         ([], {}),
         ([ASKED] * 1001, {}),
         ([ASKED, replace(ASKED, prompt="")], {"index": 1, "reason": "invalid_prompt"}),
         ([replace(ASKED, priority=99), ASKED], {"index": 0, "reason": "invalid_job"}),
-    ],
-)
-async def test_a_batch_is_refused_whole(
-    work: OPEN, test_database: TestDatabase, dtos: Any, data: Any
-) -> None:
-    before = await everything(test_database)
-    async with work() as unit:
-        with pytest.raises(InvalidBatch) as refused:
-            await unit.jobs.submit_batch(dtos)
-        await unit.commit()
-    assert refused.value.data == data
-    assert await everything(test_database) == before
+    ]
+    for dtos, data in cases:
+        async with work() as unit:
+            with pytest.raises(InvalidBatch) as refused:
+                await unit.jobs.submit_batch(dtos)
+            await unit.commit()
+        assert refused.value.data == data, dtos
+        assert await everything(test_database) == before, dtos
 
 
 async def test_a_batch_that_is_not_there_is_not_found(work: OPEN) -> None:
@@ -612,19 +604,19 @@ async def listed(work: OPEN, limit: int = 50, **which: Any) -> list[JobId]:
     return [job.job_id for job in page.data]
 
 
-@pytest.mark.parametrize("limit", [1, 2, 3, 7, 50])
-async def test_pages_join_without_gap_or_repeat(work: OPEN, seven: list[JobId], limit: int) -> None:
-    seen: list[JobId] = []
-    cursor = None
-    while True:
-        async with work() as unit:
-            page = await unit.jobs.list_jobs(JobFilter(), limit=limit, cursor=cursor)
-        assert len(page.data) <= limit
-        seen += [job.job_id for job in page.data]
-        cursor = page.next_cursor
-        if cursor is None:
-            break
-    assert seen == seven[::-1]
+async def test_pages_join_without_gap_or_repeat(work: OPEN, seven: list[JobId]) -> None:
+    for limit in [1, 2, 3, 7, 50]:
+        seen: list[JobId] = []
+        cursor = None
+        while True:
+            async with work() as unit:
+                page = await unit.jobs.list_jobs(JobFilter(), limit=limit, cursor=cursor)
+            assert len(page.data) <= limit, limit
+            seen += [job.job_id for job in page.data]
+            cursor = page.next_cursor
+            if cursor is None:
+                break
+        assert seen == seven[::-1], limit
 
 
 async def test_list_filters(work: OPEN, seven: list[JobId], test_database: TestDatabase) -> None:
@@ -651,9 +643,8 @@ async def test_list_filters(work: OPEN, seven: list[JobId], test_database: TestD
 A_JOB = UUID("01a21261-6a05-780b-9234-22d4fd0e365d")
 
 
-@pytest.mark.parametrize(
-    "cursor",
-    [
+async def test_a_made_up_cursor_is_refused(work: OPEN) -> None:
+    cases = [
         "",
         "x",
         encode_cursor(id=A_JOB),
@@ -661,12 +652,11 @@ A_JOB = UUID("01a21261-6a05-780b-9234-22d4fd0e365d")
         encode_cursor(at="2026-11-25T10:00:00+00:00", id="x"),
         encode_cursor(at="never", id=A_JOB),
         encode_cursor(at="0001-01-01T00:00:00+14:00", id=A_JOB),
-    ],
-)
-async def test_a_made_up_cursor_is_refused(work: OPEN, cursor: str) -> None:
-    async with work() as unit:
-        with pytest.raises(BadCursor):
-            await unit.jobs.list_jobs(JobFilter(), cursor=cursor)
+    ]
+    for cursor in cases:
+        async with work() as unit:
+            with pytest.raises(BadCursor):
+                await unit.jobs.list_jobs(JobFilter(), cursor=cursor)
 
 
 async def test_a_list_has_limits(work: OPEN) -> None:

@@ -1,7 +1,5 @@
 """Presets and optional settings of a model, over REST."""
 
-import pytest
-
 from tests.support.gateway.jobs import key as key
 
 
@@ -25,9 +23,8 @@ async def test_every_listed_preset_can_be_saved(http, key):
         assert (read["temperature"], read["reasoning_effort"]) == (None, None)
 
 
-@pytest.mark.parametrize(
-    ("body", "cause"),
-    [
+async def test_a_wrong_preset_is_refused_with_its_cause(http, key):
+    cases = [
         ({}, "provider"),
         ({"preset": "nobody"}, "preset"),
         ({"preset": ["gemini"]}, "preset"),
@@ -35,10 +32,9 @@ async def test_every_listed_preset_can_be_saved(http, key):
         ({"preset": "gemini", "provider": "anthropic"}, "uses provider openai_compatible"),
         ({"preset": "gemini", "base_url": "http://["}, "base_url"),
         ({"preset": "gemini", "reasoning_effort": "hard"}, "reasoning_effort"),
-    ],
-)
-async def test_a_wrong_preset_is_refused_with_its_cause(http, key, body, cause):
-    sent = {"model": "m", "api_key": "sk-theirs", **body}
-    refused = await http.put("/v1/llm-configs/kasir", json=sent, headers=key)
-    assert (refused.status_code, cause in refused.text) == (422, True)
-    assert (await http.get("/v1/llm-configs/kasir", headers=key)).status_code == 404
+    ]
+    for body, cause in cases:
+        sent = {"model": "m", "api_key": "sk-theirs", **body}
+        refused = await http.put("/v1/llm-configs/kasir", json=sent, headers=key)
+        assert (refused.status_code, cause in refused.text) == (422, True), body
+        assert (await http.get("/v1/llm-configs/kasir", headers=key)).status_code == 404, body

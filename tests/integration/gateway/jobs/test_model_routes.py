@@ -245,15 +245,16 @@ WRONG_MODELS: dict[str, tuple[dict[str, Any], str]] = {
 }
 
 
-@pytest.mark.parametrize("what", WRONG_MODELS)
 async def test_a_model_that_cannot_be_kept_leaves_nothing_behind(
-    what: str, http: httpx2.AsyncClient, key: dict[str, str], gateway_db: TestDatabase, shop: Shop
+    http: httpx2.AsyncClient, key: dict[str, str], gateway_db: TestDatabase, shop: Shop
 ) -> None:
-    change, code = WRONG_MODELS[what]
-    answer = await http.post("/v1/llm-configs", json={"name": "kasir"} | MINE | change, headers=key)
-    is_problem(answer, 422, code)
-    assert SECRET not in answer.text
-    assert await belongings(gateway_db, shop) == [[], [], [], []]
+    for what, (change, code) in WRONG_MODELS.items():
+        answer = await http.post(
+            "/v1/llm-configs", json={"name": "kasir"} | MINE | change, headers=key
+        )
+        is_problem(answer, 422, code)
+        assert SECRET not in answer.text, what
+        assert await belongings(gateway_db, shop) == [[], [], [], []], what
 
 
 # trying a model out
@@ -395,25 +396,21 @@ async def test_a_template_is_tried_with_values(
     is_problem(other, 404, "version_not_found")
 
 
-@pytest.mark.parametrize(
-    ("body", "code"),
-    [
-        ({"body": " "}, "invalid_prompt_template"),
-        ({"body": "{{ 7 }}"}, "invalid_template"),
-        ({"body": "x" * 50_001}, "validation_failed"),
-        ({"body": "x", "version": 3}, "validation_failed"),
-    ],
-)
 async def test_a_template_that_cannot_be_kept_leaves_nothing_behind(
-    body: dict[str, Any],
-    code: str,
     http: httpx2.AsyncClient,
     key: dict[str, str],
     gateway_db: TestDatabase,
     shop: Shop,
 ) -> None:
-    is_problem(await http.put("/v1/prompt-templates/a", json=body, headers=key), 422, code)
-    assert await belongings(gateway_db, shop) == [[], [], [], []]
+    cases = [
+        ({"body": " "}, "invalid_prompt_template"),
+        ({"body": "{{ 7 }}"}, "invalid_template"),
+        ({"body": "x" * 50_001}, "validation_failed"),
+        ({"body": "x", "version": 3}, "validation_failed"),
+    ]
+    for body, code in cases:
+        is_problem(await http.put("/v1/prompt-templates/a", json=body, headers=key), 422, code)
+        assert await belongings(gateway_db, shop) == [[], [], [], []], body
 
 
 async def test_the_platforms_templates_are_read_and_not_changed(
@@ -493,27 +490,23 @@ async def test_versions_of_an_agent_are_published_and_taken_back(
     is_problem(unknown, 422, "validation_failed")
 
 
-@pytest.mark.parametrize(
-    ("change", "code"),
-    [
-        ({"template_name": ""}, "validation_failed"),
-        ({"template_name": " a"}, "invalid_name"),
-        ({"temperature": -0.1}, "validation_failed"),
-        ({"max_retries": 21}, "validation_failed"),
-        ({"tenant_id": None}, "validation_failed"),
-    ],
-)
 async def test_an_agent_that_cannot_be_kept_leaves_nothing_behind(
-    change: dict[str, Any],
-    code: str,
     http: httpx2.AsyncClient,
     key: dict[str, str],
     gateway_db: TestDatabase,
     shop: Shop,
 ) -> None:
-    body = {"template_name": "main-agent"} | change
-    is_problem(await http.put("/v1/agent-configs/a/main", json=body, headers=key), 422, code)
-    assert await belongings(gateway_db, shop) == [[], [], [], []]
+    cases = [
+        ({"template_name": ""}, "validation_failed"),
+        ({"template_name": " a"}, "invalid_name"),
+        ({"temperature": -0.1}, "validation_failed"),
+        ({"max_retries": 21}, "validation_failed"),
+        ({"tenant_id": None}, "validation_failed"),
+    ]
+    for change, code in cases:
+        body = {"template_name": "main-agent"} | change
+        is_problem(await http.put("/v1/agent-configs/a/main", json=body, headers=key), 422, code)
+        assert await belongings(gateway_db, shop) == [[], [], [], []], change
 
 
 async def test_reading_models_changes_none(

@@ -85,15 +85,13 @@ async def test_queries_show_retrying_and_failed_jobs_of_all_tenants(
     ]
 
 
-@pytest.mark.parametrize("column", ["prompt", "result", "context", "metadata", "callback_url"])
-async def test_nobody_reads_prompts_and_answers_across_tenants(
-    database: Database, column: str
-) -> None:
-    for role in (SystemRole.OPERATOR, SystemRole.SWEEPER):
-        async with system_transaction(database, role) as session:
-            with pytest.raises(DBAPIError, match="permission denied"):
-                async with session.begin_nested():
-                    await session.execute(text(f"SELECT {column} FROM jobs"))
+async def test_nobody_reads_prompts_and_answers_across_tenants(database: Database) -> None:
+    for column in ["prompt", "result", "context", "metadata", "callback_url"]:
+        for role in (SystemRole.OPERATOR, SystemRole.SWEEPER):
+            async with system_transaction(database, role) as session:
+                with pytest.raises(DBAPIError, match="permission denied"):
+                    async with session.begin_nested():
+                        await session.execute(text(f"SELECT {column} FROM jobs"))
 
 
 async def test_an_operator_changes_no_job(database: Database) -> None:

@@ -23,9 +23,8 @@ async def search(http, text, headers):
     return re.findall(r'row-link" href="(.*?)"', found), [html.unescape(url) for url in lists]
 
 
-@pytest.mark.parametrize(
-    ("text", "page"),
-    [
+async def test_a_setting_is_found_by_the_owners_word_in_both_languages(http, owner):
+    cases = [
         ("ongkir", "settings/shipping"),
         ("qris", "settings/payment-methods"),
         ("rekening", "settings/payment-methods"),
@@ -41,11 +40,10 @@ async def search(http, text, headers):
         ("utang", "payments"),
         ("tutup kas", "payments"),
         ("keluarga", "customers"),
-    ],
-)
-async def test_a_setting_is_found_by_the_owners_word_in_both_languages(http, owner, text, page):
-    for language in ({}, INDONESIAN):
-        assert (await search(http, text, owner | language))[0][0] == f"/console/{page}"
+    ]
+    for text, page in cases:
+        for language in ({}, INDONESIAN):
+            assert (await search(http, text, owner | language))[0][0] == f"/console/{page}", text
 
 
 async def test_the_guide_is_found_by_its_titles(http, agent):

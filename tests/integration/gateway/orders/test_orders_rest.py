@@ -1,7 +1,5 @@
 """Orders over HTTP: a sale from basket to delivery, and refusals that change nothing."""
 
-from typing import Any
-
 import pytest
 
 from shared.kernel.ids import new_id
@@ -105,26 +103,26 @@ async def test_a_cancelled_order_gives_its_stock_back(
     assert await orders_api.reserved() == 0
 
 
-@pytest.mark.parametrize(
-    ("verb", "body", "status", "code"),
-    [
+async def test_a_refusal_says_why_and_changes_nothing(
+    orders_api: OrdersApi, gateway_db: TestDatabase
+) -> None:
+    order = await orders_api.basket(2)
+    before = await gateway_db.fetch("SELECT * FROM orders")
+
+    cases = [
         ("confirm", {"recap": "0" * 64}, 409, "recap_outdated"),
         ("ship", {}, 409, "illegal_order_transition"),
         ("prepare", None, 409, "illegal_order_transition"),
         ("deliver", None, 409, "illegal_order_transition"),
         ("confirm", {"recap": "x"}, 422, "validation_failed"),
         ("items", {"quantity": 0}, 422, "validation_failed"),
-    ],
-)
-async def test_a_refusal_says_why_and_changes_nothing(
-    orders_api: OrdersApi, gateway_db: TestDatabase, verb: str, body: Any, status: int, code: str
-) -> None:
-    order = await orders_api.basket(2)
-    before = await gateway_db.fetch("SELECT * FROM orders")
+    ]
+    for verb, body, status, code in cases:
+        is_problem(
+            await orders_api.ask("POST", f"/orders/{order['id']}/{verb}", body), status, code
+        )
 
-    is_problem(await orders_api.ask("POST", f"/orders/{order['id']}/{verb}", body), status, code)
-
-    assert await gateway_db.fetch("SELECT * FROM orders") == before
+        assert await gateway_db.fetch("SELECT * FROM orders") == before, verb
 
 
 async def test_more_than_there_is_or_than_the_shop_allows_is_refused(orders_api: OrdersApi) -> None:

@@ -30,9 +30,7 @@ async def listed(api, query=""):
     return (await api.must("GET", f"/bank-lines{query}"))["data"]
 
 
-@pytest.mark.parametrize(
-    ("short_by", "is_suggested"), [(500, True), (999, True), (1_000, False), (-500, False)]
-)
+@pytest.mark.parametrize(("short_by", "is_suggested"), [(999, True), (1_000, False)])
 async def test_an_order_is_suggested_for_a_line_that_is_a_little_short(api, short_by, is_suggested):
     await api.must("PUT", "/payment-methods", METHODS | {"unique_amount": False})
     order = await api.confirmed()

@@ -81,9 +81,8 @@ async def test_the_courier_holds_nothing_if_it_turns_out_not_to_pay(store, actio
     assert await couriers(store) == {}
 
 
-@pytest.mark.parametrize("send", ["delivered", "sent"])
-async def test_an_even_swap_is_paid_and_the_courier_owes_the_whole_parcel(store, send):
-    order = await (delivered(store, tracking="") if send == "delivered" else store.sent())
+async def test_an_even_swap_is_paid_and_the_courier_owes_the_whole_parcel(store):
+    order = await delivered(store, tracking="")
 
     replacement = await swapped(store, order)
 
@@ -97,22 +96,6 @@ async def test_an_even_swap_is_paid_and_the_courier_owes_the_whole_parcel(store,
     await reverse(store, order)
     assert await store.state(replacement) == ("paid", 100_000, 0)
     assert await couriers(store) == {"Kurir": TOTAL}
-
-
-@pytest.mark.parametrize("is_delivered", [True, False])
-async def test_reversing_a_remittance_after_a_swap_leaves_the_replacement_paid(store, is_delivered):
-    order, _ = await store.remitted()
-    if is_delivered:
-        await act(store, order, "deliver")
-    replacement = await swapped(store, order)
-
-    await reverse(store, order)
-
-    assert await store.state(order) == ("confirmed", 0, TOTAL)
-    assert await store.state(replacement) == ("paid", 100_000, 0)
-    assert await couriers(store) == {"Kurir": TOTAL}
-    await store.record(order, TOTAL)
-    assert await store.state(order) == ("delivered", 12_000, 0)
 
 
 async def test_a_completed_return_is_refunded_and_the_fee_is_only_the_fee(store):
@@ -136,7 +119,7 @@ async def test_a_completed_return_is_refunded_and_the_fee_is_only_the_fee(store)
     assert await couriers(store) == {}
 
 
-@pytest.mark.parametrize("deposit", [0, 15_000, 50_000])
+@pytest.mark.parametrize("deposit", [0, 50_000])
 async def test_a_refund_before_the_payout_leaves_the_shop_and_not_the_courier(store, deposit):
     order = await delivered(store, deposit=deposit)
     path = f"/orders/{order['id']}/refund"

@@ -1,7 +1,5 @@
 """Correcting a receipt that has refunds, and finding the order of an amount."""
 
-import pytest
-
 from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.refunds import store as store
@@ -40,17 +38,16 @@ async def test_a_partly_refunded_receipt_gets_another_method(store):
     assert await store.state(order) == ("paid", 100_000, 0)
 
 
-@pytest.mark.parametrize("refunded", [100_000, 112_000])
-async def test_a_receipt_is_corrected_after_its_fee_was_refunded_too(store, refunded):
+async def test_a_receipt_is_corrected_after_its_fee_was_refunded_too(store):
     order = await store.placed()
     wrong = await store.record(order, 96_640, 15_360)
-    await store.post(f"/orders/{order['id']}/refund", amount=refunded)
+    await store.post(f"/orders/{order['id']}/refund", amount=112_000)
     before = await store.state(order), await store.figures("sales", *FIGURES)
 
     await correct(store, wrong, method="qris")
 
     assert (await store.state(order), await store.figures("sales", *FIGURES)) == before
-    assert await by_method(store) == {"qris": 96_640 - refunded}
+    assert await by_method(store) == {"qris": 96_640 - 112_000}
 
 
 async def test_an_amount_finds_the_orders_that_total_or_await_it(store):

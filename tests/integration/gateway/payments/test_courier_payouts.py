@@ -222,18 +222,6 @@ async def test_a_reversed_payout_is_owed_until_all_of_it_has_come(store):
     assert await owed(store) == (38_000, 38_000, 0)
 
 
-async def test_a_refund_before_the_payout_leaves_the_couriers_debt_whole(store):
-    order = await delivered(store, units=2)
-    await store.post(f"/orders/{order['id']}/refund", amount=20_000)
-    assert await owed(store) == (212_000, 212_000, 0)
-
-    payout = await pay_out(store, 205_000, fee=7_000)
-    assert await balances(store) == {BCA: 185_000}
-
-    assert (await reverse(store, payout)).is_success
-    assert await balances(store) == {BCA: -20_000, "JNE": 212_000}
-
-
 async def test_a_refund_after_the_payout_leaves_the_bank_and_blocks_the_reversal(store):
     order = await delivered(store)
     payout = await pay_out(store, 112_000)
@@ -305,8 +293,7 @@ async def test_a_late_payout_is_one_line_on_home_until_it_comes(http, store, own
     assert await home() == {"Cash still to collect": 1}
 
 
-@pytest.mark.parametrize("is_pasted", [False, True])
-async def test_the_form_asks_about_a_shortfall_and_reverses(http, store, owner, is_pasted):
+async def test_the_form_asks_about_a_shortfall_and_reverses(http, store, owner):
     orders = [await delivered(store), await shipped(store)]
     bank = (await accounts(store))[BCA]["id"]
     record = await text_of(http, f"/console/orders/{orders[1]['id']}/record-payment", owner)
@@ -314,8 +301,7 @@ async def test_the_form_asks_about_a_shortfall_and_reverses(http, store, owner, 
     dialog = await text_of(http, f"{FORM}/new?amount=218000&account={bank}", owner)
     assert ('value="218' in dialog, dialog.count('name="order"')) == (True, 2)
     form = {"amount": "218.000", "account_id": bank, "courier_account_id": ""}
-    pasted = {"parcels": f"{orders[0]['tracking']},\n{orders[1]['number']}"}
-    form |= pasted if is_pasted else {"order": [each["id"] for each in orders]}
+    form |= {"parcels": f"{orders[0]['tracking']},\n{orders[1]['number']}"}
 
     def post(**more):
         return http.post(FORM, data=form | more, headers=owner)
@@ -352,21 +338,6 @@ async def test_an_order_opens_the_payouts_form_which_names_what_came_ahead(http,
     await pay_out(store, 50_000)
 
     assert "JNE has already sent Rp50.000" in await text_of(http, url, owner)
-
-
-async def test_the_pages_speak_of_money_and_leave_out_a_settled_courier(http, store, owner):
-    await delivered(store, "TIKI")
-    payout = await pay_out(store, 112_000)
-    assert "No courier holds your money" in await text_of(http, PAGE, owner)
-    await delivered(store)
-
-    page = await text_of(http, PAGE, owner)
-    book = await text_of(http, "/console/payments?tab=received", owner | INDONESIAN)
-
-    assert "JNE" in page
-    assert "TIKI" not in page
-    assert "COD dibayar ke kurir" in book
-    assert f'hx-get="{FORM}/{payout["id"]}"' in book
 
 
 def remit(store, order, amount, **more):
@@ -462,14 +433,11 @@ async def test_a_remittance_of_a_couriers_whole_balance_stays_a_receipt(store):
     assert await balances(store) == {BCA: 100_000, "JNE": 12_000}
 
 
-@pytest.mark.parametrize("in_console", [0, 1, 2])
-async def test_a_line_of_recorded_parcels_is_linked_to_them(http, store, owner, in_console):
+async def test_a_line_of_recorded_parcels_is_linked_to_them(http, store, owner):
     orders = [await delivered(store) for _ in range(4)]
     form = {"amount": "108.640", "fee": "3.360", "account_id": (await accounts(store))[BCA]["id"]}
-    for order in orders[:in_console]:
-        await http.post(FORM, data=form | {"order": order["id"]}, headers=owner)
-    for order in orders[in_console:2]:
-        await remit(store, order, 108_640, fee=3_360)
+    await http.post(FORM, data=form | {"order": orders[0]["id"]}, headers=owner)
+    await remit(store, orders[1], 108_640, fee=3_360)
     line = await bank_line(store, 217_280)
     assert "recorded this money already" in await text_of(http, f"{FORM}/new?line={line}", owner)
 

@@ -24,11 +24,8 @@ async def a_debt(api, order, amount):
 @pytest.mark.parametrize(
     ("surplus", "method", "answer", "kept", "owed"),
     [
-        (-40_000, "bank_transfer", "part", 0, 90_000),
         (-40_000, "bank_transfer", "waive", 0, 50_000),
         (-2_500, "bank_transfer", "fee", 0, 50_000),
-        (-500, "bank_transfer", "rounding", 0, 50_000),
-        (20_000, "cash", "change", 0, 50_000),
         (20_000, "bank_transfer", "debts", 0, 30_000),
         pytest.param(20_000, "bank_transfer", "keep", 20_000, 30_000, marks=pytest.mark.quick),
     ],

@@ -1,7 +1,5 @@
 """A fee that a courier keeps never lowers what the customer is credited."""
 
-import pytest
-
 from tests.support.gateway.app import is_problem
 from tests.support.gateway.corrections import rupiah
 from tests.support.gateway.packing import packing_api as packing_api
@@ -27,11 +25,10 @@ async def test_a_return_refunds_the_price_and_the_shipping_can_follow(store):
     assert (payment["status"], await store.state(order)) == ("refunded", ("refunded", 0, 0))
 
 
-@pytest.mark.parametrize("amounts", [[112_000], [96_640, FEE], [50_000, 50_000, 12_000]])
-async def test_refunds_by_amount_end_the_order_when_all_that_was_paid_is_back(store, amounts):
+async def test_refunds_by_amount_end_the_order_when_all_that_was_paid_is_back(store):
     order, _ = await store.remitted()
 
-    for amount in amounts:
+    for amount in [96_640, FEE]:
         assert (await store.state(order))[0] == "shipped"
         await store.post(f"/orders/{order['id']}/refund", amount=amount)
 

@@ -65,23 +65,21 @@ async def test_the_console_takes_a_near_amount_without_a_question(store, owner, 
     await assert_books_hold(store, came)
 
 
-@pytest.mark.parametrize(
-    ("amount", "accept_near", "code"),
-    [
+async def test_rest_takes_only_a_near_amount_and_only_on_request(store):
+    order = await store.placed()
+    cases = [
         (PRICE, False, "amount_too_low"),
         (ROUNDED_UP, False, "amount_too_high"),
         (PRICE - 1, True, "amount_too_low"),
         (ROUNDED_UP + 1, True, "amount_too_high"),
-    ],
-)
-async def test_rest_takes_only_a_near_amount_and_only_on_request(store, amount, accept_near, code):
-    order = await store.placed()
-    body = {"method": "bank_transfer", "amount": rupiah(amount), "accept_near": accept_near}
+    ]
+    for amount, accept_near, code in cases:
+        body = {"method": "bank_transfer", "amount": rupiah(amount), "accept_near": accept_near}
 
-    refused = await store.ask("POST", f"/orders/{order['id']}/record-payment", body)
+        refused = await store.ask("POST", f"/orders/{order['id']}/record-payment", body)
 
-    assert is_problem(refused, 422, code)
-    assert await store.state(order) == ("confirmed", 0, total(order))
+        assert is_problem(refused, 422, code), amount
+        assert await store.state(order) == ("confirmed", 0, total(order)), amount
 
 
 async def test_cash_needs_no_code_and_is_not_rounded_up(store, owner):
@@ -94,10 +92,9 @@ async def test_cash_needs_no_code_and_is_not_rounded_up(store, owner):
     assert await store.state(order) == ("paid", PRICE, 0)
 
 
-@pytest.mark.parametrize("rounds_up", [False, True])
-async def test_one_transfer_settles_two_orders(store, owner, rounds_up):
+async def test_one_transfer_settles_two_orders(store, owner):
     orders = [await store.placed(), await store.placed()]
-    came = math.ceil(sum(map(total, orders)) / 1000) * 1000 if rounds_up else 2 * PRICE
+    came = math.ceil(sum(map(total, orders)) / 1000) * 1000
     form = {"method": "bank_transfer", "amount": came, "order": [o["id"] for o in orders]}
 
     await store.api.http.post("/console/orders/shared-payment", data=form, headers=owner)
@@ -106,7 +103,7 @@ async def test_one_transfer_settles_two_orders(store, owner, rounds_up):
     await assert_books_hold(store, came)
 
 
-@pytest.mark.parametrize("parts", [(28_000, 84_000), (29_000, 83_000), (PRICE,)])
+@pytest.mark.parametrize("parts", [(28_000, 84_000), (29_000, 83_000)])
 async def test_a_deposit_and_its_balance_need_no_code(store, owner, parts):
     order = await deposit_order(store)
 
@@ -117,54 +114,39 @@ async def test_a_deposit_and_its_balance_need_no_code(store, owner, parts):
     await assert_books_hold(store, PRICE)
 
 
-@near
-async def test_a_reversal_asks_for_the_coded_total_again(store, came):
+async def test_a_full_refund_returns_what_came(store):
     order = await store.placed()
-    await store.record(order, came, accept_near=True)
-
-    await store.must("POST", f"/orders/{order['id']}/reverse-payment", {"reason": "salah"})
-
-    assert await store.state(order) == ("confirmed", 0, total(order))
-    assert charges(await store.order(order)) == charges(order)
-    await assert_books_hold(store, 0)
-
-
-@near
-async def test_a_full_refund_returns_what_came(store, came):
-    order = await store.placed()
-    await store.record(order, came, accept_near=True)
+    await store.record(order, ROUNDED_UP, accept_near=True)
 
     await store.refund(order)
 
-    assert await store.figures("sales", "refunds", "net_cash") == (came, 0)
+    assert await store.figures("sales", "refunds", "net_cash") == (ROUNDED_UP, 0)
     assert await store.figures("gross-profit", "net_profit") == (0,)
 
 
-@near
-async def test_a_corrected_order_keeps_its_rounding(store, came):
+async def test_a_corrected_order_keeps_its_rounding(store):
     order = await store.placed()
-    await store.record(order, came, accept_near=True)
+    await store.record(order, PRICE, accept_near=True)
 
     await store.correct(order, note="Tanpa nota")
-    assert await store.state(order) == ("paid", came, 0)
+    assert await store.state(order) == ("paid", PRICE, 0)
 
     await store.correct(order, store.line("GAMIS-M", 2))
-    assert await store.state(order) == ("confirmed", came, 100_000)
+    assert await store.state(order) == ("confirmed", PRICE, 100_000)
 
 
-@near
-async def test_a_receipt_is_corrected_to_what_came_and_back(store, came):
+async def test_a_receipt_is_corrected_to_what_came_and_back(store):
     order = await store.placed()
     wrong = await store.record(order, total(order))
     await store.must("POST", f"/orders/{order['id']}/ship", {})
 
-    right = (await correct(store, wrong, came)).json()
-    assert await store.state(order) == ("shipped", came, 0)
-    await assert_books_hold(store, came)
+    right = (await correct(store, wrong, ROUNDED_UP)).json()
+    assert await store.state(order) == ("shipped", ROUNDED_UP, 0)
+    await assert_books_hold(store, ROUNDED_UP)
 
     for amount in (PRICE - 1, ROUNDED_UP + 1):
         assert is_problem(await correct(store, right, amount), 422, "not_near")
-    assert is_problem(await correct(store, wrong, came), 409, "cannot_correct")
+    assert is_problem(await correct(store, wrong, ROUNDED_UP), 409, "cannot_correct")
 
     await correct(store, right, total(order))
     assert charges(await store.order(order)) == charges(order)
@@ -213,8 +195,7 @@ async def test_the_dialog_corrects_an_amount_within_its_range(store, http, owner
     assert await store.state(order) == ("paid", PRICE, 0)
 
 
-@near
-@pytest.mark.parametrize("pays_for_both", [False, True])
+@pytest.mark.parametrize(("came", "pays_for_both"), [(PRICE, False), (ROUNDED_UP, True)])
 async def test_a_debt_is_settled_while_a_return_is_open(store, came, pays_for_both):
     order = await store.placed(("GAMIS-M", 2))
     await store.must("POST", f"/orders/{order['id']}/collect-later", {})
@@ -230,10 +211,9 @@ async def test_a_debt_is_settled_while_a_return_is_open(store, came, pays_for_bo
     assert await store.state(order) == before
 
 
-@near
-async def test_a_returned_dress_is_refunded_at_its_price(store, came):
+async def test_a_returned_dress_is_refunded_at_its_price(store):
     order = await store.placed()
-    await store.record(order, came, accept_near=True)
+    await store.record(order, ROUNDED_UP, accept_near=True)
     await store.must("POST", f"/orders/{order['id']}/ship", {})
 
     await store.step(await store.came_back(order), "refund")

@@ -132,29 +132,29 @@ FORGED = {
 }
 
 
-@pytest.mark.parametrize("how", FORGED)
 async def test_a_forged_notification_is_refused_and_not_stored(
-    how: str, http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     await an_account(gateway_db, shop, "midtrans")
 
-    answer = await http.post(webhook_url(shop, "midtrans"), content=FORGED[how])
+    for how in FORGED:
+        answer = await http.post(webhook_url(shop, "midtrans"), content=FORGED[how])
 
-    is_problem(answer, 401, "bad_signature")
-    assert await stored(gateway_db, shop) == []
+        is_problem(answer, 401, "bad_signature")
+        assert await stored(gateway_db, shop) == [], how
 
 
-@pytest.mark.parametrize("token", [None, "", "token", f"{TOKEN}x", TOKEN.upper()])
 async def test_a_wrong_token_is_refused_and_not_stored(
-    token: str | None, http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     await an_account(gateway_db, shop, "xendit", webhook_secret=TOKEN)
-    headers = {} if token is None else {"x-callback-token": token}
+    for token in [None, "", "token", f"{TOKEN}x", TOKEN.upper()]:
+        headers = {} if token is None else {"x-callback-token": token}
 
-    answer = await http.post(webhook_url(shop, "xendit"), content=b"{}", headers=headers)
+        answer = await http.post(webhook_url(shop, "xendit"), content=b"{}", headers=headers)
 
-    is_problem(answer, 401, "bad_signature")
-    assert await stored(gateway_db, shop) == []
+        is_problem(answer, 401, "bad_signature")
+        assert await stored(gateway_db, shop) == [], token
 
 
 async def test_account_without_a_token_refuses_every_webhook(

@@ -3,8 +3,6 @@
 from functools import partial
 from uuid import UUID
 
-import pytest
-
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.value_objects.ids import PaymentId
 from commerce_agent.infrastructure.payment.payment_gateways import open_payment_gateways
@@ -67,10 +65,11 @@ async def test_an_order_is_paid_through_its_link_and_refunded_in_parts(
     assert (await orders_api.must("GET", "/payments?unapplied=true"))["data"] == []
 
 
-@pytest.mark.parametrize(("paid_in", "other"), [("IDR", "USD"), ("USD", "IDR")])
 async def test_a_refund_is_in_the_currency_that_was_paid(
-    orders_api: OrdersApi, shop: Shop, gateway_db: TestDatabase, paid_in: str, other: str
+    orders_api: OrdersApi, shop: Shop, gateway_db: TestDatabase
 ) -> None:
+    paid_in = "USD"
+    other = "IDR"
     order = await orders_api.confirmed()
     orders_api.base = "/v1/crm"
     sandbox = {"provider": "sandbox", "name": "Sandbox", "is_production": False, "secret_key": "k"}

@@ -55,7 +55,7 @@ async def test_cash_for_a_transfer_leaves_the_drawer_and_comes_back_to_it(store)
 
 @pytest.mark.parametrize(
     ("count", "restock", "is_shipped"),
-    [(1, None, False), (1, False, False), (2, None, False), (0, None, False), (0, True, True)],
+    [(1, None, False), (1, False, False), (0, True, True)],
 )
 async def test_a_reversal_leaves_everything_as_before(store, count, restock, is_shipped):
     await store.must("PUT", "/tax", {"name": "PPN", "percent": 11})

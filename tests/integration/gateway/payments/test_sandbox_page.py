@@ -79,25 +79,23 @@ async def test_nobody_pays_twice_and_a_failed_try_may_be_followed_by_a_good_one(
     assert await told(gateway_db, shop) == [("deny", "143000.00"), ("settlement", "143000.00")]
 
 
-@pytest.mark.parametrize(
-    "form",
-    [
+async def test_a_form_that_is_not_the_pages_own_changes_nothing(
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
+) -> None:
+    path = await a_link(gateway_db, shop)
+
+    cases = [
         {},
         {"do": "refund"},
         {"do": "pay_other"},
         {"do": "pay_other", "amount": "-5"},
         {"do": "pay_other", "amount": "0"},
         {"do": "pay_other", "amount": "9" * 13},
-    ],
-)
-async def test_a_form_that_is_not_the_pages_own_changes_nothing(
-    form: dict[str, str], http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
-) -> None:
-    path = await a_link(gateway_db, shop)
+    ]
+    for form in cases:
+        is_problem(await http.post(path, data=form), 422, "bad_form")
 
-    is_problem(await http.post(path, data=form), 422, "bad_form")
-
-    assert await told(gateway_db, shop) == []
+        assert await told(gateway_db, shop) == [], form
 
 
 async def test_there_is_no_page_without_a_sandbox(

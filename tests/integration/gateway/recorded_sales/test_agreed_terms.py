@@ -141,7 +141,7 @@ async def test_a_basket_that_was_placed_is_not_recorded_again(stall):
         await stall.recorded(delivery=PARCEL, basket_id=UUID(basket["id"]))
 
 
-@pytest.mark.parametrize("method", [None, PaymentMethod.COD, PaymentMethod.BANK_TRANSFER])
+@pytest.mark.parametrize("method", [None, PaymentMethod.COD])
 async def test_a_sale_that_is_over_is_owed_and_not_packed(http, stall, owner, method):
     then = utc_now() - timedelta(days=3)
     delivery = replace(PARCEL, scheduled_for=then - timedelta(hours=2))

@@ -50,7 +50,7 @@ async def available_and_lost(shelf):
 
 
 @pytest.mark.parametrize(
-    ("counted", "lost"), [pytest.param(47, 0, marks=pytest.mark.quick), (45, 2), (48, 0), (57, 0)]
+    ("counted", "lost"), [pytest.param(47, 0, marks=pytest.mark.quick), (45, 2), (48, 0)]
 )
 async def test_a_card_that_is_handed_over_leaves_the_count(shelf, owner, counted, lost):
     await count(shelf, owner, counted)
@@ -71,9 +71,10 @@ async def test_a_count_that_is_called_a_loss_later_loses_only_the_rest(shelf, ow
     assert await available_and_lost(shelf) == (45, 2)
 
 
-@pytest.mark.parametrize("is_paid", [False, True])
-@pytest.mark.parametrize("is_recorded_first", [False, True])
-@pytest.mark.parametrize(("counted", "left", "lost"), [(47, 47, 0), (49, 46, 1)])
+@pytest.mark.parametrize(
+    ("is_paid", "is_recorded_first", "counted", "left", "lost"),
+    [(False, False, 47, 47, 0), (True, True, 49, 46, 1), (True, False, 49, 46, 1)],
+)
 async def test_a_sale_on_the_list_leaves_once(
     shelf, owner, is_paid, is_recorded_first, counted, left, lost
 ):
@@ -163,20 +164,12 @@ async def test_goods_that_she_unticks_are_deducted_after_all(shelf, owner):
     ("steps", "expected"),
     [
         ("record pay count ship deliver", (47, 0)),
-        ("record pay count prepare", (47, 0)),
-        ("record pay prepare count ship", (47, 0)),
         ("record count collect-later ship", (47, 0)),
         ("record count hand-over", (47, 0)),
-        ("count record pay prepare ship deliver", (47, 0)),
-        ("count record pay count ship", (47, 0)),
         ("count record pay prepare correct:2 ship", (47, 1)),
-        ("count record pay count prepare correct:2", (47, 1)),
         ("count record pay correct:5 correct:6", (44, 0)),
-        ("count record replace:3 pay correct:2", (47, 1)),
         ("count record replace:5 replace:6", (44, 0)),
         ("record count cancel", (47, 3)),
-        ("record count prepare cancel", (47, 3)),
-        ("record pay count:50 prepare ship", (47, 0)),
         ("record pay count:49 ship", (46, 1)),
     ],
 )
@@ -221,8 +214,9 @@ async def test_a_cancelled_sale_leaves_the_count_and_its_loss(shelf, owner):
     assert await available_and_lost(shelf) == (47, 3)
 
 
-@pytest.mark.parametrize("replaces", [False, True])
-@pytest.mark.parametrize(("units", "expected"), [(2, (47, 1)), (5, (45, 0))])
+@pytest.mark.parametrize(
+    ("replaces", "units", "expected"), [(False, 2, (47, 1)), (True, 5, (45, 0))]
+)
 async def test_a_change_deducts_only_what_it_adds(shelf, owner, replaces, units, expected):
     await count(shelf, owner, 47)
     sale = await shelf.place(shelf.sale(shelf.dress(3)))

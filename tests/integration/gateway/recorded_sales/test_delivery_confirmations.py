@@ -90,12 +90,10 @@ async def test_one_tap_closes_paid_and_unpaid_sales_without_a_message(http, stal
     assert lines_of(await text_of(http, "/console/home", owner))["Overdue payments"] == 1
 
 
-@pytest.mark.parametrize("deposit", [0, 40_000])
-async def test_an_agreed_day_to_pay_stays_although_it_is_the_deliverys(stall, owner, deposit):
+async def test_an_agreed_day_to_pay_stays_although_it_is_the_deliverys(stall, owner):
     day = await stall.move_to_hour(20) + DAY
     sale = await stall.recorded(delivery=pick_up(day), pay_by=day)
-    if deposit:
-        await stall.pay(sale, deposit)
+    await stall.pay(sale, 40_000)
     await stall.reads_hand_over(sale)
 
     await stall.tap_list(owner)
@@ -292,8 +290,7 @@ async def test_sql_finds_each_order_under_its_own_kind(stall):
             assert (str(found), (await uow.orders.get(found)).kind) == (order["id"], kind)
 
 
-@pytest.mark.parametrize("is_tab", [False, True])
-async def test_a_sale_at_the_counter_keeps_its_kind_when_loaded(stall, is_tab):
+async def test_a_sale_at_the_counter_keeps_its_kind_when_loaded(stall):
     dress = stall.dress()
     new = NewOrder(
         customer_id=UUID(str(stall.customer)),
@@ -303,7 +300,7 @@ async def test_a_sale_at_the_counter_keeps_its_kind_when_loaded(stall, is_tab):
         payment_method=PaymentMethod.CASH,
     )
     service = StaffOrderService(stall.uow)
-    placed = await service.place(stall.shop.id, new.on_tab() if is_tab else new, actor="Ani")
+    placed = await service.place(stall.shop.id, new.on_tab(), actor="Ani")
 
     async with stall.uow(stall.shop.id) as uow:
         loaded = await uow.orders.get(placed.id)

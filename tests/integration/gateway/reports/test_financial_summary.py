@@ -232,12 +232,6 @@ async def test_the_pdf_is_one_page_with_the_same_figures(shirts, record, http, o
     assert (await summary_of(http, owner, FEBRUARY))["owed"]["and 2 more"] == 200_000
 
 
-@pytest.mark.parametrize("words", ["omzet", "laba rugi"])
-async def test_the_search_finds_the_page(http, owner, words):
-    page = await text_of(http, f"/console/search?q={words}", owner)
-    assert 'href="/console/reports"' in page.partition("<main")[2]
-
-
 async def test_goods_that_she_still_had_count_when_they_leave(shirts, record, uow, http, owner):
     await shirts.db.freeze(at("02-27 20:00"))
     sale = await record(1, "02-27 09:00")

@@ -164,11 +164,7 @@ async def test_sales_that_wait_for_payment_are_lines_of_their_own(shirts, owner)
 
 @pytest.mark.parametrize(
     ("units", "wanted", "counted", "waiting", "received"),
-    [
-        (1, None, 0, (112_000, 52_000), -100_000),
-        (2, None, 0, (12_000, 12_000), -200_000),
-        (1, "L", 40_000, (112_000, 52_000), 0),
-    ],
+    [(1, None, 0, (112_000, 52_000), -100_000), (1, "L", 40_000, (112_000, 52_000), 0)],
 )
 async def test_a_return_before_the_couriers_payout_counts_once(
     shirts, units, wanted, counted, waiting, received

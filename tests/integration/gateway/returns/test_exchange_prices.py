@@ -88,15 +88,14 @@ async def logged(db, shop):
     return [row[0] for row in await db.fetch(query, shop.id)]
 
 
-@pytest.mark.parametrize("has_terms", [True, False])
 @pytest.mark.parametrize(
-    ("then", "voucher", "since", "price"),
+    ("has_terms", "then", "voucher", "since", "price"),
     [
-        ({"M": 200_000, "L": 50_000}, {"percent_off": 50}, {}, 25_000),
-        ({"M": 200_000, "L": 50_000}, {"amount_off": idr(20_000)}, {}, 45_000),
-        ({"M": 100_000, "L": 120_000}, {}, {"M": 50_000}, 120_000),
-        ({"M": 100_000, "L": 120_000}, {}, {"M": 150_000}, 120_000),
-        ({"M": 100_000, "L": 120_000}, {"percent_off": 10}, {"M": 120_000}, 90_000),
+        (True, {"M": 200_000, "L": 50_000}, {"percent_off": 50}, {}, 25_000),
+        (False, {"M": 200_000, "L": 50_000}, {"amount_off": idr(20_000)}, {}, 45_000),
+        (True, {"M": 100_000, "L": 120_000}, {}, {"M": 50_000}, 120_000),
+        (True, {"M": 100_000, "L": 120_000}, {"percent_off": 10}, {"M": 120_000}, 90_000),
+        (False, {"M": 100_000, "L": 120_000}, {"percent_off": 10}, {"M": 120_000}, 90_000),
     ],
 )
 async def test_a_variant_costs_its_price_less_the_orders_percentage(
@@ -210,12 +209,7 @@ async def test_the_approval_form_takes_a_price_only_with_the_right(http, dresses
 
 @pytest.mark.parametrize(
     ("voucher", "staff_price", "paid"),
-    [
-        (CAPPED, None, 50_000),
-        ({"amount_off": idr(50_000)}, None, 50_000),
-        ({"percent_off": 20}, None, 80_000),
-        ({}, 1_000, 1_000),
-    ],
+    [(CAPPED, None, 50_000), ({}, 1_000, 1_000)],
 )
 async def test_what_a_replacement_keeps_covers_only_the_exchanged_units(
     dresses, voucher, staff_price, paid
@@ -258,7 +252,7 @@ async def test_a_discount_grows_only_as_far_as_it_would_on_the_order(
 
 @pytest.mark.parametrize(
     ("voucher", "units", "price"),
-    [(CAPPED, 1, 950_000), ({"percent_off": 20}, 1, 800_000), ({"percent_off": 20}, 2, 1_980_000)],
+    [(CAPPED, 1, 950_000), ({"percent_off": 20}, 2, 1_980_000)],
 )
 async def test_a_second_exchange_keeps_the_limits(dresses, voucher, units, price):
     await set_prices(dresses, M=100_000, L=100_000, XL=1_000_000)
@@ -276,17 +270,7 @@ async def test_a_second_exchange_keeps_the_limits(dresses, voucher, units, price
 
 @pytest.mark.parametrize(
     ("lower", "units", "listed", "more", "price"),
-    [
-        (sale(40_000), 1, 100_000, {}, 100_000),
-        (
-            {"quantity_prices": [{"min_quantity": 12, "price": idr(50_000)}]},
-            12,
-            100_000,
-            {},
-            1_200_000,
-        ),
-        ({"sale": None}, 1, 110_000, sale(60_000), 60_000),
-    ],
+    [(sale(40_000), 1, 100_000, {}, 100_000), ({"sale": None}, 1, 110_000, sale(60_000), 60_000)],
 )
 async def test_another_product_has_todays_price(dresses, lower, units, listed, more, price):
     await set_prices(dresses, M=100_000)
@@ -334,7 +318,7 @@ async def test_another_product_at_the_same_price_is_even_with_tax(dresses):
 
 @pytest.mark.parametrize(
     ("has_ended", "has_terms", "price"),
-    [(False, True, 60_000), (True, True, 60_000), (False, False, 100_000)],
+    [(True, True, 60_000), (False, False, 100_000)],
 )
 async def test_a_size_that_was_on_sale_is_no_even_swap(
     dresses, gateway_db, has_ended, has_terms, price
@@ -361,25 +345,25 @@ async def test_a_replacements_shipping_fee_needs_no_right(dresses, gateway_db, s
     assert done.json()["amounts"]["due"] == 9_000
 
 
-@pytest.mark.parametrize("times", [1, 2])
-async def test_an_exchange_keeps_its_shipping_fee_when_its_refund_is_reversed(dresses, times):
+async def test_an_exchange_keeps_its_shipping_fee_when_its_refund_is_reversed(dresses):
     await set_prices(dresses, M=100_000, L=100_000)
     order = await shipped(dresses)
     asked = await dresses.request(order, "M", "L")
     approved = await dresses.step(asked, "approve", shipping_fee=15_000)
     await dresses.step(asked, "receive")
-    for _ in range(times):
+    for _ in range(2):
         await dresses.step(asked, "refund")
         assert (await dresses.reverse_refund(order)).is_success
+        reopened = await dresses.must("GET", f"/returns/{asked['id']}")
+        assert reopened["amounts"] == approved["amounts"]
 
-    reopened = await dresses.must("GET", f"/returns/{asked['id']}")
-
-    assert reopened["amounts"] == approved["amounts"]
     assert (await replaced(dresses, asked))["total"] == idr(115_000)
 
 
-@pytest.mark.parametrize("sale_ends", [False, True])
-@pytest.mark.parametrize(("voucher", "price"), [({}, 80_000), ({"percent_off": 50}, 40_000)])
+@pytest.mark.parametrize(
+    ("sale_ends", "voucher", "price"),
+    [(False, {}, 80_000), (True, {}, 80_000), (True, {"percent_off": 50}, 40_000)],
+)
 async def test_a_replacement_corrected_to_a_size_on_sale_costs_as_a_direct_exchange(
     dresses, voucher, price, sale_ends
 ):

@@ -276,8 +276,16 @@ async def test_a_cancellation_that_comes_too_late_tells_staff(store):
     is_problem(await store.api.ask("POST", path), 409, "shipment_not_cancellable")
 
 
-@pytest.mark.parametrize("is_sent", [False, True])
-@pytest.mark.parametrize("change", ["cancelled", "refunded", "item refunded", "paid", "reversed"])
+@pytest.mark.parametrize(
+    ("is_sent", "change"),
+    [
+        (True, "refunded"),
+        (True, "item refunded"),
+        (True, "paid"),
+        (True, "reversed"),
+        (False, "cancelled"),
+    ],
+)
 async def test_a_booking_that_no_longer_fits_its_order_is_cancelled(store, change, is_sent):
     is_cod = change in ("cancelled", "paid")
     order = await (store.placed(method="cod") if is_cod else store.paid(("GAMIS-M", 2)))

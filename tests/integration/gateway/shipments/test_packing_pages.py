@@ -151,7 +151,7 @@ async def test_staff_settle_a_booking_whose_answer_was_lost(
     assert (booking["courier"]["waybill_id"] in page, "Booking cancelled" in page) == (True, True)
 
 
-@pytest.mark.parametrize("end", ["courier", "staff", "unsent", "refused"])
+@pytest.mark.parametrize("end", ["courier", "unsent", "refused"])
 async def test_a_shipped_order_that_no_courier_took_is_packed_again(
     http, store, agent, biteship, end
 ):

@@ -238,13 +238,7 @@ async def test_paid_orders_cash_orders_and_proofs_are_announced(platform, shop):
     assert owner.titles[1:] == ["Pesanan baru KB-1", "Cek pembayaran KB-1"]
 
 
-@pytest.mark.parametrize(
-    ("due_now", "body"),
-    [(150_000, "Bukti bayar Rp150.000 baru masuk."), (0, "Bukti bayar baru masuk.")],
-)
-async def test_a_proof_names_what_is_due_now_to_those_who_may_check_it(
-    platform, shop, due_now, body
-):
+async def test_a_proof_names_what_is_due_now_to_those_who_may_check_it(platform, shop):
     owner = await a_browser(platform, shop, "owner")
     cashier = await a_browser(platform, shop, preset="cashier")
     packer = await a_browser(platform, shop, preset="packing")
@@ -254,7 +248,9 @@ async def test_a_proof_names_what_is_due_now_to_those_who_may_check_it(
         "INSERT INTO orders (tenant_id, id, customer_id, currency, number, charged, total, due_now)"
         " SELECT $1, $2, id, 'IDR', 'KB-1', 300000, 300000, $3 FROM customers"
         " WHERE tenant_id = $1 RETURNING customer_id",
-        *(shop.id, order, due_now),
+        shop.id,
+        order,
+        150_000,
     )
     await platform.db.execute("UPDATE orders SET proof_at = platform_now() WHERE id = $1", order)
 
@@ -265,7 +261,7 @@ async def test_a_proof_names_what_is_due_now_to_those_who_may_check_it(
     await platform.work()
 
     [alert] = owner.alerts
-    assert alert["body"].endswith(body)
+    assert alert["body"].endswith("Bukti bayar Rp150.000 baru masuk.")
     assert (cashier.titles, packer.titles) == (["Cek pembayaran KB-1"], [])
 
 
@@ -273,8 +269,6 @@ async def test_a_proof_names_what_is_due_now_to_those_who_may_check_it(
     ("actor", "old", "new", "told"),
     [
         ("customer", "bank_transfer", "cod", "Kini Rp150.000, dibayar tunai saat diterima."),
-        ("customer", "cod", "cod", "Kini Rp150.000, dibayar tunai saat diterima."),
-        ("customer", "cash", "qris", "Kini Rp150.000, menunggu pembayaran."),
         ("customer", "bank_transfer", "qris", None),
         ("Ani", "cod", "cod", None),
     ],

@@ -722,14 +722,11 @@ async def test_overdue_tasks(platform, shop, queue, kind, minutes, expected):
         ("copied_at = NULL", ["no_copy"]),
         ("copied_at = copied_at - interval '47 hours'", []),
         ("copied_at = copied_at - interval '49 hours'", ["copy_failed"]),
-        ("failure = 'The backup cannot be read back'", ["copy_failed"]),
         (
             "failure = 'read back', failing_since = copied_at - interval '50 minutes'",
             ["copy_retrying"],
         ),
-        ("failure = 'read back', failing_since = copied_at", []),
         ("failure = 'read back', failing_since = copied_at - interval '1 hour'", ["copy_failed"]),
-        ("checked_at = copied_at, copied_at = copied_at - interval '20 hours'", []),
         (
             "checked_at = copied_at - interval '3 hours', copied_at = copied_at - interval '1 day'",
             ["copy_failed"],

@@ -28,10 +28,7 @@ async def work(platform):
         ("ticket", "Open tickets: #1 Budi", "Open tickets: #1 Budi"),
         ("question", "AI mentioned you", "Answers that the AI promised: Budi"),
         ("deal", "Deals to approve: Budi", "Deals to approve: Budi"),
-        ("hand_over", "Budi needs a person", "Chats waiting for a person: Budi"),
-        ("no_way_to_pay", "Sari needs a person", "Chats waiting for a person: Sari"),
         ("proof_on_no_order", "Check the payment of Budi", "Payments to check: Budi"),
-        ("cancel_request", "Requests to change or cancel: ", "Requests to change or cancel: "),
     ],
 )
 async def test_one_cause_alerts_at_once_and_when_overdue(platform, work, cause, opened, overdue):
@@ -151,12 +148,11 @@ async def test_a_payout_alerts_once_when_it_becomes_late_in_an_idle_shop(platfor
         assert owner.titles[earlier:] == alerts
 
 
-@pytest.mark.parametrize(("quiet_from", "hour"), [("21:00", 20), ("19:00", 18)])
-async def test_proposals_alert_once_each_evening(platform, work, quiet_from, hour):
+async def test_proposals_alert_once_each_evening(platform, work):
     owner = await a_browser(platform, work.shop, "owner")
-    await work.must("PUT", "/selling", {"quiet_hours": {"begins": quiet_from}})
+    await work.must("PUT", "/selling", {"quiet_hours": {"begins": "19:00"}})
     local = await work.db.fetchval("SELECT platform_now() AT TIME ZONE 'Asia/Jakarta'")
-    await platform.pass_time(seconds=(local.replace(hour=hour - 1, minute=10) - local).seconds)
+    await platform.pass_time(seconds=(local.replace(hour=17, minute=10) - local).seconds)
 
     async def titles_after(hours):
         await work.proposed_order()

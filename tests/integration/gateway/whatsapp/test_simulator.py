@@ -157,15 +157,14 @@ BAD_MESSAGES = {
 }
 
 
-@pytest.mark.parametrize("kind", BAD_MESSAGES)
 async def test_invalid_message_gets_422_and_stores_nothing(
-    kind: str, http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     phone = await a_phone(http, shop)
-    body, code = BAD_MESSAGES[kind]
-    is_problem(await http.post(f"{phone}/messages", json=body), 422, code)
-    assert (await http.get(f"{phone}/messages")).json()["data"] == []
-    assert await inbox(gateway_db, shop) == []
+    for kind, (body, code) in BAD_MESSAGES.items():
+        is_problem(await http.post(f"{phone}/messages", json=body), 422, code)
+        assert (await http.get(f"{phone}/messages")).json()["data"] == [], kind
+        assert await inbox(gateway_db, shop) == [], kind
 
 
 async def test_undelivered_message_is_not_shown(

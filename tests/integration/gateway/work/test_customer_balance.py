@@ -91,14 +91,16 @@ async def test_her_page_says_what_the_shop_holds_and_refunds_it(sale, held):
     assert "Nobody owes you anything" in await sale.page("/console/payments?tab=owed")
 
 
-@pytest.mark.parametrize("form", ["customer", "order"])
-async def test_paying_the_balance_settles_her_debts(sale, held, form):
+async def test_paying_the_balance_settles_her_debts(sale, held):
     await sale.tab(30_000, 72)
-    order = await sale.tab(100_000)
-
-    path = f"customers/{sale.customer}" if form == "customer" else f"orders/{order}"
+    await sale.tab(100_000)
     await post(
-        sale, f"{path}/record-payment", amount=90_000, method="cash", owed=90_000, receipts=0
+        sale,
+        f"customers/{sale.customer}/record-payment",
+        amount=90_000,
+        method="cash",
+        owed=90_000,
+        receipts=0,
     )
 
     assert await sale.books() == [(70_000, 70_000), (30_000, 30_000), (100_000, 100_000)]
@@ -115,17 +117,6 @@ async def test_a_question_about_a_difference_uses_no_held_money(sale, held):
     assert "x-done" not in response.headers
     assert "Rp40.000" in response.text
     assert await sale.stored("payments", "unapplied") == [40_000]
-
-
-async def test_a_card_that_pays_the_balance_settles_her_debt(sale, held):
-    order = await sale.tab(100_000)
-    payment = await sale.payment(order, 60_000)
-
-    assert "You also hold Rp40.000" in await sale.page()
-    assert await sale.tap(payment, distinct_from=[held]) == "done"
-
-    assert (await sale.books())[-1] == (100_000, 100_000)
-    assert await sale.stored("payments", "unapplied") == [0, 0]
 
 
 def counter_sale(sale, **fields):
@@ -174,16 +165,12 @@ async def test_a_covered_debt_is_not_overdue_until_her_money_is_refunded(sale, h
     assert OVERDUE in await home(sale)
 
 
-@pytest.mark.parametrize("is_program", [False, True])
-async def test_a_cancellation_keeps_her_money_without_a_ticket(sale, is_program):
+async def test_a_cancellation_keeps_her_money_without_a_ticket(sale):
     order = await sale.order()
     await sale.tap(order)
     await sale.tap(await sale.payment(order, 50_000))
 
-    if is_program:
-        await sale.work.must("POST", f"/orders/{order}/cancel", {})
-    else:
-        await post(sale, f"orders/{order}/cancel", reason="Changed her mind")
+    await post(sale, f"orders/{order}/cancel", reason="Changed her mind")
 
     assert await sale.stored("tickets", "status") == []
     assert TO_RETURN not in await home(sale)

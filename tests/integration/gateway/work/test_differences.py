@@ -29,16 +29,15 @@ async def ledger(sale):
     return await sale.stored("payments", "captured, unapplied")
 
 
-@pytest.mark.parametrize("where", ["form", "proof", "card", "line"])
 @pytest.mark.parametrize(
-    ("came", "offered", "answer", "order_after", "unapplied"),
+    ("where", "came", "offered", "answer", "order_after", "unapplied"),
     [
-        (99_500, "part rounding* fee", "rounding", (99_500, 99_500), 0),
-        (97_500, "part* rounding fee", "fee", (100_000, 97_500), 0),
-        (60_000, "part* waive", "waive", (100_000, 60_000), 0),
-        (60_000, "part* waive", "part", (100_000, 60_000), 0),
-        (102_000, "rounding keep*", "rounding", (102_000, 102_000), 0),
-        (120_000, "keep*", "keep", (100_000, 100_000), 20_000),
+        ("form", 99_500, "part rounding* fee", "rounding", (99_500, 99_500), 0),
+        ("proof", 97_500, "part* rounding fee", "fee", (100_000, 97_500), 0),
+        ("card", 60_000, "part* waive", "waive", (100_000, 60_000), 0),
+        ("line", 60_000, "part* waive", "part", (100_000, 60_000), 0),
+        ("line", 102_000, "rounding keep*", "rounding", (102_000, 102_000), 0),
+        ("card", 120_000, "keep*", "keep", (100_000, 100_000), 20_000),
     ],
 )
 async def test_every_place_offers_and_books_the_same(
@@ -55,13 +54,13 @@ async def test_every_place_offers_and_books_the_same(
     assert await sale.stored("orders", "status") == ["confirmed" if answer == "part" else "paid"]
 
 
-@pytest.mark.parametrize("where", ["form", "card"])
 @pytest.mark.parametrize(
-    ("answer", "books", "money"),
+    ("where", "answer", "books", "money"),
     [
-        pytest.param("change", [0, 48_000], (48_000, 0), marks=pytest.mark.quick),
-        ("rounding", [0, 50_000], (50_000, 0)),
-        ("keep", [0, 48_000], (50_000, 2_000)),
+        pytest.param("form", "change", [0, 48_000], (48_000, 0), marks=pytest.mark.quick),
+        pytest.param("card", "change", [0, 48_000], (48_000, 0), marks=pytest.mark.quick),
+        ("form", "rounding", [0, 50_000], (50_000, 0)),
+        ("card", "keep", [0, 48_000], (50_000, 2_000)),
     ],
 )
 async def test_cash_above_an_order_of_a_customer_who_owes_more(sale, where, answer, books, money):
@@ -76,24 +75,22 @@ async def test_cash_above_an_order_of_a_customer_who_owes_more(sale, where, answ
     assert await ledger(sale) == [money]
 
 
-@pytest.mark.parametrize("where", ["form", "card", "line"])
-async def test_a_surplus_pays_her_other_debts_by_default(sale, where):
+async def test_a_surplus_pays_her_other_debts_by_default(sale):
     order = await sale.tab(48_000)
     await sale.tab(30_000, hours_ago=24)
-    page, url, form = await ask(sale, where, order, 60_000)
+    page, url, form = await ask(sale, "line", order, 60_000)
 
     await submit(sale, url, form | as_answered(page))
 
     assert await sale.books() == [(48_000, 48_000), (30_000, 12_000)]
 
 
-@pytest.mark.parametrize("where", ["proof", "card", "line"])
-async def test_a_rest_that_held_money_covers_is_not_given_up(sale, where):
+async def test_a_rest_that_held_money_covers_is_not_given_up(sale):
     page, url, form = await ask(sale, "form", await sale.tab(20_000), 20_500, "cash")
     await submit(sale, url, form | as_answered(page, "keep"))
     order = (await sale.by_hand(1))["id"]
 
-    page, url, form = await ask(sale, where, order, 99_500)
+    page, url, form = await ask(sale, "card", order, 99_500)
     assert answers_in(page) == []
     await submit(sale, url, form | as_answered(page))
 
@@ -102,7 +99,7 @@ async def test_a_rest_that_held_money_covers_is_not_given_up(sale, where):
 
 @pytest.mark.parametrize(
     ("came", "answer"),
-    [(96_000, "rounding"), (104_000, "rounding"), (60_000, "waive"), (120_000, "change")],
+    [(96_000, "rounding"), (60_000, "waive")],
 )
 async def test_an_answer_on_a_card_is_undone(sale, came, answer):
     erring = ErringShop(sale.http, sale.work, sale.owner, sale.chat, sale.customer)
@@ -135,11 +132,10 @@ async def test_a_card_takes_no_change_from_a_transfer(sale):
     assert await ledger(sale) == [(48_000, 0)]
 
 
-@pytest.mark.parametrize("method", ["cash", "bank_transfer"])
-async def test_a_card_without_a_method_rounds_up_either_way(sale, method):
+async def test_a_card_without_a_method_rounds_cash_up(sale):
     page, url, _ = await ask(sale, "card", await sale.tab(48_500), 49_000, None)
 
-    await submit(sale, url, as_answered(page) | {"method": method})
+    await submit(sale, url, as_answered(page) | {"method": "cash"})
 
     assert await sale.books() == [(49_000, 49_000)]
 

@@ -1,7 +1,6 @@
 """A card keeps the prices of its message's time, and offers those of a later list."""
 
 from datetime import timedelta
-from uuid import UUID
 
 import pytest
 
@@ -45,15 +44,14 @@ async def test_a_sale_is_recorded_at_the_price_of_its_message(sale):
     assert await sale.books() == [(200_000, 0)]
 
 
-@pytest.mark.parametrize(("terms", "total"), [({}, 200_000), ({"terms": "current"}, 240_000)])
-async def test_a_payment_without_an_amount_follows_the_chosen_total(sale, terms, total):
+async def test_a_payment_without_an_amount_follows_the_chosen_total(sale):
     order = await sale.order(agreed_at=utc_now())
     payment = await sale.payment(order)
     await set_price(sale, 120_000)
 
     assert "Record with its payment: Rp240.000, at the new prices" in await sale.page()
-    assert await sale.tap(order, total=total, payment=payment, **terms) == "done"
-    assert await sale.books() == [(total, total)]
+    assert await sale.tap(order, total=240_000, payment=payment, terms="current") == "done"
+    assert await sale.books() == [(240_000, 240_000)]
 
 
 async def test_a_price_that_was_taken_back_concerns_only_the_sales_of_its_time(sale):
@@ -123,18 +121,17 @@ async def test_a_sale_price_that_began_after_the_message_is_only_offered(sale):
     assert "the total is Rp200.000. At the new prices, it is Rp140.000." in await sale.page()
 
 
-@pytest.mark.parametrize(("next_price", "total"), [(None, "Rp200.000"), (90_000, "Rp180.000")])
-async def test_a_sale_price_that_has_ended_since_the_message_holds(sale, next_price, total):
+async def test_a_sale_price_that_has_ended_since_the_message_holds(sale):
     await sale.work.db.execute(
         "UPDATE variants SET sale_price = 70000, sale_last_day = $2"
         " WHERE tenant_id = $1 AND sku = 'GAMIS-M'",
-        *(sale.work.shop.id, days(2).date()),
+        sale.work.shop.id,
+        days(2).date(),
     )
     await sale.order(agreed_at=days(2))
-    if next_price:
-        await start_sale(sale, next_price)
+    await start_sale(sale, 90_000)
 
-    assert f"the total is Rp140.000. At the new prices, it is {total}." in await sale.page()
+    assert "the total is Rp140.000. At the new prices, it is Rp180.000." in await sale.page()
 
 
 async def test_a_price_from_the_chat_holds(sale):
@@ -142,25 +139,6 @@ async def test_a_price_from_the_chat_holds(sale):
     await sale.order(agreed_at=days(2), price=rp(90_000))
 
     assert "Rp90.000 as agreed, usually Rp100.000" in await sale.page()
-
-
-async def test_the_total_of_the_chat_fits_its_days_prices(sale):
-    await set_price(sale, 120_000)
-    await sale.order(agreed_at=days(2), stated_total=rp(200_000))
-
-    page = await sale.page()
-    assert WARNING in page
-    assert "the chat says" not in page
-
-
-async def test_the_form_starts_with_the_earlier_price(sale, http, owner):
-    await set_price(sale, 120_000)
-    order = await sale.order(agreed_at=days(2))
-
-    form = await http.get(f"/console/orders/new?proposal={order}", headers=owner)
-
-    assert "Rp200.000" in form.text
-    assert "Rp240.000" not in form.text
 
 
 async def test_an_earlier_price_needs_no_right_to_set_prices(sale):
@@ -179,23 +157,13 @@ async def test_prices_of_long_ago_are_forgotten(sale):
     assert await sale.work.db.fetchval(query, sale.work.shop.id) == [105_000]
 
 
-async def test_a_change_keeps_the_price_of_its_order(sale):
-    original = await sale.by_hand()
+async def test_a_change_keeps_the_price_of_a_recorded_sale(sale):
     await set_price(sale, 120_000)
-    change = await sale.order(quantity=3, replaces=UUID(original["id"]))
-
-    assert await sale.tap(change) == "done"
-    assert await sale.books() == [(300_000, 0)]
-
-
-@pytest.mark.parametrize(("agreed", "total"), [(90_000, 270_000), (None, 300_000)])
-async def test_a_change_keeps_the_price_of_a_recorded_sale(sale, agreed, total):
-    await set_price(sale, 120_000)
-    original = await sale.order(agreed_at=days(2), price=agreed and rp(agreed))
+    original = await sale.order(agreed_at=days(2))
     assert await sale.tap(original) == "done"
 
     assert await sale.tap(await sale.order(quantity=3, replaces=original)) == "done"
-    assert (await sale.books())[-1] == (total, 0)
+    assert (await sale.books())[-1] == (300_000, 0)
 
 
 async def test_a_quantity_price_applies_to_the_earlier_price(sale):

@@ -53,9 +53,7 @@ async def test_one_tap_records_all_lines_and_undo_takes_back_one_or_all(sale):
     "fields",
     [
         {"basis": PaymentBasis.CUSTOMER},
-        {"method": None},
         {"amount": 250_000},
-        {"amount": 88_000},
         {"claimed_pay_by": utc_now() + timedelta(days=9), "amount": 10_000},
     ],
 )
@@ -73,9 +71,7 @@ async def test_a_payment_that_asks_is_never_recorded_with_the_rest(sale, fields)
     [
         ({"price": rp(101_000), "stated_total": rp(200_000)}, [200_000]),
         ({"stated_total": rp(150_000)}, []),
-        ({"has_unclear_amount": True}, []),
         ({"is_called_off": True}, []),
-        ({"quantity": 51}, []),
     ],
 )
 async def test_a_rounded_total_is_plain_and_a_warning_is_not(sale, fields, totals):

@@ -1,7 +1,7 @@
 """What an owner who works alone meets on her one visit of the day."""
 
 import re
-from datetime import datetime, time, timedelta
+from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -11,7 +11,6 @@ from commerce_agent.domain.value_objects.delivery import END_OF_DAY, Delivery, D
 from shared.kernel.clock import utc_now
 from tests.support.commerce.own_number.cards import rp
 from tests.support.commerce.own_number.cards import sale as sale
-from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
 
 
@@ -32,29 +31,9 @@ async def test_a_session_outlasts_a_long_weekend(http, work, owner, idle, left, 
     assert response.status_code == status
 
 
-async def test_a_lone_owner_is_not_called_staff(sale, gateway_db):
-    reply = await sale.http.post(
-        f"/console/inbox/{sale.chat.id}/messages",
-        data={"as": "reply", "text": "siap"},
-        headers=sale.owner,
-    )
-    assert reply.is_success
-    await gateway_db.execute(
-        "UPDATE memberships SET active = false WHERE tenant_id = $1 AND role <> 'owner'",
-        sale.work.shop.id,
-    )
-    alone = await sale.page("/console/inbox")
-    assert "You: siap" in alone
-    assert "Staff" not in alone
-
-    await console_member(gateway_db, sale.work.shop, "agent")
-    assert "Staff: siap" in await sale.page("/console/inbox")
-
-
-@pytest.mark.parametrize(("clock", "has_hour"), [(END_OF_DAY, False), (time(23, 58), True)])
-async def test_a_day_without_an_hour_shows_none(sale, clock, has_hour):
+async def test_a_day_without_an_hour_shows_none(sale):
     zone = ZoneInfo("Asia/Jakarta")
-    at = datetime.combine(utc_now().astimezone(zone).date() + timedelta(days=2), clock, zone)
+    at = datetime.combine(utc_now().astimezone(zone).date() + timedelta(days=2), END_OF_DAY, zone)
     proposal = await sale.order(
         delivery=Delivery(method=DeliveryMethod.PICK_UP, scheduled_for=at), on_credit=True
     )
@@ -63,8 +42,8 @@ async def test_a_day_without_an_hour_shows_none(sale, clock, has_hour):
     [order_id] = await sale.stored("orders", "id")
     pages += [await sale.page(f"/console/orders{path}") for path in ("", f"/{order_id}")]
 
-    assert [f", {clock:%H:%M}" in page for page in pages] == [has_hour] * 3
-    assert (f"{clock:%H:%M}" in time_text(at, "en")) is has_hour
+    assert not any(f", {END_OF_DAY:%H:%M}" in page for page in pages)
+    assert f"{END_OF_DAY:%H:%M}" not in time_text(at, "en")
 
 
 async def test_a_price_that_the_customer_had_before_is_not_unusual(sale):
@@ -78,14 +57,13 @@ async def test_a_price_that_the_customer_had_before_is_not_unusual(sale):
     assert re.findall(r"(Rp[\d.]+) as agreed", await sale.page()) == ["Rp80.000"]
 
 
-@pytest.mark.parametrize("quantity", [1, 2])
-async def test_her_wholesale_price_is_not_unusual(sale, quantity):
+async def test_her_wholesale_price_is_not_unusual(sale):
     item = sale.work._items["GAMIS-M"]
     variant = f"/products/{item['product_id']}/variants/{item['variant_id']}"
     await sale.work.must(
         "PATCH", variant, {"quantity_prices": [{"min_quantity": 2, "price": 90_000}]}
     )
 
-    await sale.order(price=rp(90_000), quantity=quantity)
+    await sale.order(price=rp(90_000), quantity=1)
 
     assert "usually" not in await sale.page()

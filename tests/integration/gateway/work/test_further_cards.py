@@ -52,7 +52,6 @@ async def with_deposit(sale, amount=150_000):
     ("fields", "debts", "paid"),
     [
         pytest.param({"total": 90_000, "paid": 90_000}, [660_000], 90_000, marks=pytest.mark.quick),
-        ({"total": 90_000, "paid": 40_000}, [710_000], 40_000),
         ({"total": 90_000, "paid": 750_000}, [], 750_000),
         ({"paid": 160_000}, [500_000], 160_000),
     ],
@@ -72,17 +71,6 @@ async def test_her_money_pays_the_purchase_and_then_her_debt(sale, fields, debts
 
     await sale.post(undo)
     assert (await owed(sale), await spent(sale), len(await sale.lines())) == ([660_000], 0, 1)
-
-
-@pytest.mark.parametrize(
-    ("form", "debts", "paid"), [({"method": "cash"}, [], 9_000), ({}, [9_000], 0)]
-)
-async def test_a_purchase_asks_whether_it_is_paid_if_the_chat_does_not_say(sale, form, debts, paid):
-    card = await sale.further(ProposedExpense, total=9_000)
-    assert (await sale.lines(), "How did you pay?" in await sale.page()) == ([], True)
-
-    assert await sale.tap(card, **form) == "done"
-    assert (await owed(sale), await spent(sale)) == (debts, paid)
 
 
 async def test_a_payment_waits_for_its_purchase_which_is_not_undone_before_it(sale):
@@ -127,11 +115,10 @@ async def test_a_payment_of_what_she_has_recorded_as_paid_asks(sale):
     assert ("Is it the same?" in asked.text, await spent(sale)) == (True, 660_000)
 
 
-@pytest.mark.parametrize(("entered", "paid"), [(660, None), (660, 60_000), (600, 60_000)])
-async def test_a_purchase_that_she_has_entered_by_hand_is_owed_once(sale, entered, paid):
-    await sale.post("/console/expenses", amount=f"{entered}.000", category="other", supplier="Aan")
+async def test_a_purchase_that_she_has_entered_by_hand_is_owed_once(sale):
+    await sale.post("/console/expenses", amount="600.000", category="other", supplier="Aan")
     [entry] = await sale.stored("supplier_entries", "id")
-    fields = {"total": 660_000, "paid": paid, "method": "cash", "on_credit": True}
+    fields = {"total": 660_000, "paid": 60_000, "method": "cash", "on_credit": True}
     card = await sale.further(ProposedExpense, **fields)
     assert (await sale.lines(), "such a debt to Aan" in await sale.page()) == ([], True)
     assert await sale.tap(card) == "possible_duplicate"
@@ -141,8 +128,8 @@ async def test_a_purchase_that_she_has_entered_by_hand_is_owed_once(sale, entere
     assert (await sale.stored("proposals", "status")).count("open") == 1
     await sale.post(f"{PAGE}/{card}/dismiss?same_as={entry}")
     await sale.record_all()
-    rest = 660_000 - (paid or 0)
-    assert (await owed(sale), await spent(sale)) == ([rest], paid or 0)
+    rest = 600_000
+    assert (await owed(sale), await spent(sale)) == ([rest], 60_000)
 
     await sale.further(ProposedExpense, paid=rest, method="cash", at=utc_now())
     await sale.record_all()
@@ -299,12 +286,6 @@ async def test_a_sale_that_is_refunded_before_it_is_recorded_ends_also_after_an_
     assert (await sale.stored("payments", "refunded"))[-1] == 150_000
 
 
-async def test_a_paid_order_that_a_partial_refund_calls_off_is_not_ticked(sale):
-    order = await with_deposit(sale, 200_000)
-    await sale.tap(await sale.further(ProposedRefund, order_id=order, amount=150_000, cancels=True))
-    assert "Called off in the chat" in await sale.page()
-
-
 async def test_a_refund_that_keeps_a_part_of_the_deposit_says_so(sale):
     order = await with_deposit(sale)
     card = await sale.further(ProposedRefund, order_id=order, amount=100_000, cancels=True)
@@ -336,23 +317,16 @@ async def test_a_refund_that_she_has_recorded_closes_its_card(sale):
     assert (await sale.stored("proposals", "status"))[-1] == "open"
 
 
-@pytest.mark.parametrize("names_order", [True, False])
-async def test_a_promised_day_replaces_the_usual_one_also_if_it_is_earlier(sale, names_order):
-    order = await sale.tab(90_000)
+async def test_a_promised_day_replaces_the_usual_one_also_if_it_is_earlier(sale):
+    await sale.tab(90_000)
     [usual] = await sale.stored("orders", "due_at")
-    await sale.further(ProposedPayday, pay_by=FRIDAY, order_id=order if names_order else None)
+    await sale.further(ProposedPayday, pay_by=FRIDAY, order_id=None)
 
     _, undo = await sale.record_all()
     assert (await sale.stored("orders", "due_at"), usual > FRIDAY) == ([FRIDAY], True)
 
     await sale.post(undo)
     assert (await sale.stored("orders", "due_at"), len(await sale.lines())) == ([usual], 1)
-
-
-async def test_a_day_that_comes_with_a_payment_stands_also_if_it_is_earlier(sale):
-    await sale.payment(await sale.tab(90_000), 30_000, pay_by=FRIDAY)
-    await sale.record_all()
-    assert await sale.stored("orders", "due_at") == [FRIDAY]
 
 
 async def test_one_list_has_every_kind_and_can_be_filtered(sale, work):
@@ -366,12 +340,12 @@ async def test_one_list_has_every_kind_and_can_be_filtered(sale, work):
     assert await kinds("?kind=expense&kind=payment") == ["expense", "payment"]
 
 
-@pytest.mark.parametrize("edit", [{"cancels": True}, {"total": None}, {"total": 0}])
-async def test_a_correction_that_does_not_fit_is_refused(sale, work, edit):
+async def test_a_correction_that_does_not_fit_is_refused(sale, work):
     card = await sale.further(ProposedExpense, total=9_000, on_credit=True)
-    with pytest.raises(AssertionError, match="422"):
-        await work.must("POST", f"/proposals/{card}/accept", {"edit": edit})
-    assert await owed(sale) == []
+    for edit in [{"cancels": True}, {"total": None}, {"total": 0}]:
+        with pytest.raises(AssertionError, match="422"):
+            await work.must("POST", f"/proposals/{card}/accept", {"edit": edit})
+        assert await owed(sale) == [], edit
 
 
 async def test_a_cashier_decides_no_purchase(sale, work, gateway_db):

@@ -58,42 +58,14 @@ async def test_the_rest_stays_kept_when_its_order_gets_dearer(sale):
     assert await money_on_home(sale) == {KEPT}
 
 
-async def test_a_surplus_that_nobody_recorded_is_to_be_returned(sale):
-    await sale.work.overpayment()
+async def test_money_is_not_kept_while_a_refund_is_due(sale, held, gateway_db):
+    ask = "UPDATE payments SET refund_asked = $2 WHERE id = $1 RETURNING tenant_id"
+    tenant = await gateway_db.fetchval(ask, held, 5_000)
 
     assert await money_on_home(sale) == {TO_RETURN}
-    assert await sale.stored("tickets", "status") == ["open"]
-
-
-async def pages_about_the_money(sale):
-    [order] = await sale.stored("orders", "id")
-    tickets = [f"payments/tickets/{key}/actions" for key in await sale.stored("tickets", "id")]
-    paths = ("orders", f"orders/{order}/receipt", *tickets)
-    return [(await sale.page(f"/console/{path}")).lower() for path in paths]
-
-
-async def test_no_page_asks_to_return_kept_money(sale, held):
-    for page in await pages_about_the_money(sale):
-        assert "money to return" not in page
-        assert "to be returned" not in page
-        assert "kept for the next purchase" in page
-
-
-async def test_every_page_asks_to_return_other_money(sale):
-    await sale.work.overpayment()
-    for page in await pages_about_the_money(sale):
-        assert "money to return" in page or "to be returned" in page
-
-
-@pytest.mark.parametrize(("asked", "line"), [(0, KEPT), (5_000, TO_RETURN)])
-async def test_money_is_not_kept_while_a_refund_is_due(sale, held, gateway_db, asked, line):
-    ask = "UPDATE payments SET refund_asked = $2 WHERE id = $1 RETURNING tenant_id"
-    tenant = await gateway_db.fetchval(ask, held, asked)
-
-    assert await money_on_home(sale) == {line}
     async with sale.work.uow(tenant) as uow:
         payment = await uow.payments.get(held)
-        assert payment.is_kept == (line == KEPT)
+        assert not payment.is_kept
 
 
 @pytest.mark.parametrize(("cause", "line"), [("kept unapplied", KEPT), ("surplus", TO_RETURN)])

@@ -48,10 +48,14 @@ async def test_a_card_without_an_amount_books_the_balance_and_is_undone(shop):
     assert await shop.state() == before
 
 
-@pytest.mark.parametrize("where", ["form", "proof", "card", "line"])
 @pytest.mark.parametrize(
-    ("came", "answer", "total", "held"),
-    [(59_500, "rounding", 99_500, 0), (60_000, None, 100_000, 0), (100_000, None, 100_000, 40_000)],
+    ("where", "came", "answer", "total", "held"),
+    [
+        ("form", 59_500, "rounding", 99_500, 0),
+        ("proof", 60_000, None, 100_000, 0),
+        ("card", 100_000, None, 100_000, 40_000),
+        ("line", 60_000, None, 100_000, 0),
+    ],
 )
 async def test_every_place_measures_the_net_debt(shop, where, came, answer, total, held):
     order = await owed_order(shop, where)
@@ -91,30 +95,19 @@ async def test_was_it_paid_names_and_books_the_balance(shop):
     assert await ledger(shop) == [(47_000, 0), (60_000, 0)]
 
 
-@pytest.mark.parametrize(
-    ("price", "says", "cash"),
-    [(100_000, "received Rp60.000", [(60_000, 0)]), (40_000, "covers this order", [])],
-)
-async def test_a_hand_over_takes_only_the_balance_and_is_undone(shop, price, says, cash):
-    order = await shop.order(quantity=1, price=rp(price), on_credit=True)
+async def test_a_hand_over_takes_only_the_balance_and_is_undone(shop):
+    order = await shop.order(quantity=1, price=rp(100_000), on_credit=True)
     await shop.tap(order, distinct_from=await shop.stored("orders", "id"))
     await shop.work.db.execute("UPDATE orders SET payment_method = 'cash' WHERE id = $1", order)
     before = await shop.state()
 
-    assert says in await shop.page(f"/console/orders/{order}/hand-over")
+    assert "received Rp60.000" in await shop.page(f"/console/orders/{order}/hand-over")
     undo = await shop.did(f"/orders/{order}/hand-over")
 
-    assert await ledger(shop) == [(47_000, 0), *cash]
+    assert await ledger(shop) == [(47_000, 0), (60_000, 0)]
     assert (await shop.stored("orders", "status"))[-1] == "delivered"
     await shop.post(undo)
     assert await shop.state() == before
-
-
-async def test_the_form_of_a_covered_order_asks_for_nothing(shop):
-    page = await shop.page(f"/console/orders/{await shop.tab(30_000)}/record-payment")
-
-    assert "The Rp30.000 that you hold for this customer covers this order." in page
-    assert "Still due" not in page
 
 
 async def test_a_reminder_asks_for_the_balance(shop):

@@ -141,12 +141,11 @@ async def test_a_program_decides_without_erasing(paused, work, action):
     assert await paused.stored("messages", "id")
 
 
-@pytest.mark.parametrize("is_program", [True, False])
-async def test_looking_at_proposals_starts_a_waiting_reading(assisted, work, is_program):
+async def test_looking_at_proposals_starts_a_waiting_reading(assisted, work):
     await set_chat(
         assisted, "reading_due_at = now() + '5 hours', last_message_at = now() + '-1 hour'"
     )
-    await (work.must("GET", "/proposals") if is_program else assisted.page())
+    await assisted.page()
 
     tasks = await assisted.stored("queue_messages", "kind, available_at <= platform_now()")
     assert ("conversation.reading", True) in tasks

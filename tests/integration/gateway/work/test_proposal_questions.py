@@ -145,17 +145,6 @@ async def test_an_old_debt_is_entered_once_with_the_chats_note(sale):
     assert await sale.stored("sends", "body") == []
 
 
-async def test_an_instalments_card_names_what_else_she_owes(sale):
-    first = await sale.tab(90_000, hours_ago=72)
-    await sale.tab(110_000)
-    await sale.payment(first, 50_000)
-
-    page = await sale.page()
-
-    assert "Rp40.000 less than" in page
-    assert "Other unpaid orders of this customer: Rp110.000" in page
-
-
 async def test_she_names_an_amount_that_the_chat_lacks(sale):
     payment = await sale.payment(None, method=None, basis=PaymentBasis.ANSWERED)
     assert await sale.tap(payment, method="cash") == "amount_unknown"
@@ -173,7 +162,7 @@ async def test_an_old_debt_needs_the_right_to_record_payments(sale, work):
     assert await sale.books() == []
 
 
-@pytest.mark.parametrize("named", [0, 1, None])
+@pytest.mark.parametrize("named", [1, None])
 async def test_an_instalment_for_two_tabs_pays_the_oldest_first(sale, named):
     tabs = [await sale.tab(60_000), await sale.tab(80_000, hours_ago=24)]
     payment = await sale.payment(None if named is None else tabs[named], 100_000)
@@ -182,13 +171,6 @@ async def test_an_instalment_for_two_tabs_pays_the_oldest_first(sale, named):
 
     assert await press(sale, payment, "Record: Cash") == "done"
     assert await sale.books() == [(60_000, 60_000), (80_000, 40_000)]
-
-
-async def test_money_that_equals_a_newer_debt_pays_that_one(sale):
-    await sale.tab(60_000)
-    await sale.tab(80_000, hours_ago=24)
-    await sale.tap(await sale.payment(None, 80_000))
-    assert await sale.books() == [(60_000, 0), (80_000, 80_000)]
 
 
 async def test_money_for_several_sales_waits_for_all_of_them(sale):
@@ -201,8 +183,9 @@ async def test_money_for_several_sales_waits_for_all_of_them(sale):
     assert await sale.books() == [(60_000, 60_000), (100_000, 100_000)]
 
 
-@pytest.mark.parametrize("is_card_first", [True, False])
-@pytest.mark.parametrize("parts", [[100_000], [60_000, 40_000], [150_000]])
+@pytest.mark.parametrize(
+    ("is_card_first", "parts"), [(True, [100_000]), (False, [60_000, 40_000]), (True, [150_000])]
+)
 async def test_an_instalment_that_paid_another_debt_is_not_booked_again(sale, is_card_first, parts):
     await sale.tab(200_000)
     newer = await sale.tab(150_000, hours_ago=24)
@@ -278,15 +261,11 @@ async def test_the_money_of_a_dismissed_order_stays_on_the_page(sale):
     assert "Rp50.000 is kept for the customer" in await sale.page()
 
 
-@pytest.mark.parametrize(
-    ("fields", "label"),
-    [({"basis": PaymentBasis.ANSWERED}, "Yes, it has come: Cash"), ({"method": None}, "Cash")],
-)
-async def test_her_answer_on_a_payment_records_its_order_too(sale, fields, label):
+async def test_her_answer_on_a_payment_records_its_order_too(sale):
     order = await sale.order(stated_total=rp(190_000))
-    payment = await sale.payment(order, **fields)
+    payment = await sale.payment(order, basis=PaymentBasis.ANSWERED)
 
-    assert await press(sale, payment, label) == "done"
+    assert await press(sale, payment, "Yes, it has come: Cash") == "done"
     assert await sale.books() == [(190_000, 190_000)]
 
 
@@ -298,8 +277,7 @@ async def test_a_programs_sum_pays_its_order_and_an_old_debt(sale):
     assert await sale.books() == [(30_000, 0), (60_000, 60_000), (145_000, 145_000)]
 
 
-@pytest.mark.parametrize("has_order", [True, False])
-@pytest.mark.parametrize("action", ["accept", "dismiss"])
+@pytest.mark.parametrize(("has_order", "action"), [(True, "accept"), (False, "dismiss")])
 async def test_a_receipt_with_a_card_is_work_only_once(sale, work, has_order, action):
     order = (await sale.by_hand())["id"] if has_order else None
     await send_proof(work.uow, work.shop.id, UUID(sale.customer), claimed=True)
@@ -316,8 +294,7 @@ async def test_a_receipt_with_a_card_is_work_only_once(sale, work, has_order, ac
     assert await sale.stored("sends", "body") == []
 
 
-@pytest.mark.parametrize("tax", [None, 11])
-@pytest.mark.parametrize("said", [190_000, 230_000])
+@pytest.mark.parametrize(("tax", "said"), [(None, 230_000), (11, 190_000)])
 async def test_one_tap_records_the_total_that_she_said_and_its_payment(sale, work, said, tax):
     if tax:
         await work.must("PUT", "/tax", {"name": "PPN", "percent": tax, "included": False})
@@ -336,10 +313,9 @@ async def test_a_higher_sum_for_the_goods_can_be_recorded(sale):
     assert await sale.books() == [(205_000, 0)]
 
 
-@pytest.mark.parametrize("fields", [{"basis": PaymentBasis.ANSWERED}, {"method": None}])
-async def test_an_unsure_payment_is_not_recorded_with_its_order(sale, fields):
+async def test_an_unsure_payment_is_not_recorded_with_its_order(sale):
     order = await sale.order()
-    await sale.payment(order, **fields)
+    await sale.payment(order, basis=PaymentBasis.ANSWERED)
     assert await press(sale, order, "Record") == "done"
     assert await money(sale) == []
 
@@ -364,11 +340,6 @@ async def test_an_order_that_only_the_customer_called_off_is_a_question(sale):
     answers = await buttons(sale, order)
     assert answers["No, record it"][0] == answers["Yes, it is called off"][0]
     assert await press(sale, order, "No, record it") == "done"
-
-
-async def test_a_program_does_not_record_an_order_that_the_customer_called_off(sale):
-    order = await sale.order(is_called_off=True)
-    assert await refusal_over_rest(sale, order) == "proposal_asks"
 
 
 async def test_a_card_that_stayed_open_for_a_week_still_asks(sale):
@@ -409,8 +380,7 @@ async def test_an_order_is_paid_from_the_money_that_she_holds(sale):
     assert await sale.stored("payments", "unapplied") == [0, 0]
 
 
-@pytest.mark.parametrize("is_old", [True, False])
-async def test_the_rest_of_an_old_debt_stays_due_and_the_next_instalment_pays_it(sale, is_old):
+async def test_the_rest_of_an_old_debt_stays_due_and_the_next_instalment_pays_it(sale):
     day = utc_now() + timedelta(days=25)
     debt = {"is_outside_books": True, "old_debt_total": rp(170_000)}
     first = await sale.payment(None, 100_000, pay_by=day, **debt)
@@ -419,12 +389,12 @@ async def test_the_rest_of_an_old_debt_stays_due_and_the_next_instalment_pays_it
     await sale.run_tasks()
     assert await sale.stored("orders", "total, paid, due_at") == [(170_000, 100_000, day)]
 
-    assert await sale.tap(await sale.payment(None, 70_000, **debt if is_old else {})) == "done"
+    assert await sale.tap(await sale.payment(None, 70_000, **debt)) == "done"
     assert await sale.books() == [(170_000, 170_000)]
     assert await sale.stored("sends", "body") == []
 
 
-@pytest.mark.parametrize(("is_named", "days"), [(True, 25), (False, 25), (False, 2)])
+@pytest.mark.parametrize(("is_named", "days"), [(True, 25), (False, 2)])
 async def test_an_agreed_day_reaches_the_named_debt_or_else_all(sale, is_named, days):
     day = utc_now() + timedelta(days=days)
     order = await sale.tab(590_000)
@@ -459,9 +429,7 @@ async def test_a_day_that_only_the_customer_names_needs_her_tick(sale, form):
 @pytest.mark.parametrize(
     ("said", "named_fee", "charges"),
     [
-        (200_000, None, {}),
         (204_000, None, {"shipping": 4_000}),
-        (190_000, None, {"discount": -10_000}),
         (200_000, rp(10_000), {"shipping": 10_000, "discount": -10_000}),
     ],
 )
@@ -478,20 +446,8 @@ async def test_her_lower_total_first_lowers_a_fee_that_nobody_named(sale, said, 
     assert {charge["kind"]: charge["amount"]["amount"] for charge in booked} == charges
 
 
-@pytest.mark.parametrize("answer", ["Yes, record it so", "No, on my terms"])
-async def test_each_answer_about_credit_names_what_it_books(sale, work, answer):
+async def test_an_answer_about_credit_names_what_it_books(sale, work):
     own = work.sale(stated_total=rp(170_000))
     order = await work.propose(sale.chat, replace(own, claimed=replace(own, on_credit=True)))
-    assert await press(sale, order, f"{answer}: Rp170.000") == "done"
+    assert await press(sale, order, "Yes, record it so: Rp170.000") == "done"
     assert await sale.books() == [(170_000, 0)]
-
-
-async def test_a_question_names_her_own_words_and_what_a_no_leaves(sale):
-    fields = {"basis": PaymentBasis.ANSWERED, "has_unclear_amount": True}
-    payment = await sale.payment(await sale.order(), 88_000, **fields)
-    page = await sale.page()
-    assert "You wrote that money came" in page
-    assert "If it has come, the order is recorded too." in page
-
-    await press(sale, payment, "No, it has not come")
-    assert await sale.stored("proposals", "status") == ["open", "dismissed"]

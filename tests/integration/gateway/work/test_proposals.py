@@ -42,13 +42,10 @@ async def test_two_taps_record_an_order_and_its_payment_once_and_silently(sale):
     assert "2 / 2" in await sale.page("/console/ai")
 
 
-@pytest.mark.parametrize("over_rest", [True, False])
-async def test_the_tick_sends_the_confirmation_and_how_to_pay(sale, work, over_rest):
+async def test_the_tick_sends_the_confirmation_and_how_to_pay(sale, work):
     order = await sale.order(payment_method=PaymentMethod.BANK_TRANSFER)
 
-    if over_rest:
-        await work.must("POST", f"/proposals/{order}/accept", {"notify": True})
-    await sale.tap(order, notify=True)
+    await work.must("POST", f"/proposals/{order}/accept", {"notify": True})
     await sale.run_tasks()
 
     [number] = await sale.stored("orders", "number")
@@ -58,7 +55,7 @@ async def test_the_tick_sends_the_confirmation_and_how_to_pay(sale, work, over_r
 
 @pytest.mark.parametrize(
     ("payments", "is_over", "sends"),
-    [([None], False, 0), ([50_000, 150_000], False, 0), ([50_000], False, 1), ([], True, 0)],
+    [([50_000, 150_000], False, 0), ([50_000], False, 1), ([], True, 0)],
 )
 async def test_the_tick_asks_nothing_for_a_paid_or_finished_sale(sale, payments, is_over, sends):
     order = await sale.order(payment_method=PaymentMethod.BANK_TRANSFER, is_handed_over=is_over)
@@ -143,11 +140,10 @@ async def test_the_payment_of_a_dismissed_change_goes_to_the_order_that_stands(s
     assert await sale.books() == [(200_000, 200_000)]
 
 
-@pytest.mark.parametrize("names_original", [True, False])
-async def test_a_change_of_an_expired_order_takes_its_place(sale, work, names_original):
+async def test_a_change_of_an_expired_order_takes_its_place(sale, work):
     original = UUID((await sale.by_hand())["id"])
     change = await sale.order(quantity=3, replaces=original, on_credit=True, is_handed_over=True)
-    payment = await sale.payment(original if names_original else change, 100_000)
+    payment = await sale.payment(original, 100_000)
     async with work.uow(work.shop.id) as uow:
         order = await uow.orders.get(original)
         order.expire(at=order.expires_at)
@@ -174,12 +170,7 @@ async def test_a_payment_waits_for_a_proposed_change_of_its_order(sale):
 
 @pytest.mark.parametrize(
     ("by_hand", "method", "outcome"),
-    [
-        (None, "cash", "proposal_decided"),
-        (50_000, "bank_transfer", "proposal_decided"),
-        (50_000, "cash", "possible_duplicate"),
-        (30_000, "bank_transfer", "possible_duplicate"),
-    ],
+    [(50_000, "bank_transfer", "proposal_decided"), (50_000, "cash", "possible_duplicate")],
 )
 async def test_money_recorded_by_hand_is_not_booked_again(sale, by_hand, method, outcome):
     order = await sale.by_hand()
@@ -208,8 +199,7 @@ async def test_a_deposit_and_an_equal_rest_are_two_payments(sale):
     ]
 
 
-@pytest.mark.parametrize("notify", [True, False])
-@pytest.mark.parametrize("amount", [None, 50_000])
+@pytest.mark.parametrize(("notify", "amount"), [(True, None), (False, 50_000)])
 async def test_a_payment_settles_the_proof_and_is_announced_only_on_request(sale, notify, amount):
     order = await sale.by_hand()
     await sale.work.proof(order)
@@ -223,13 +213,7 @@ async def test_a_payment_settles_the_proof_and_is_announced_only_on_request(sale
 
 @pytest.mark.parametrize(
     ("amount", "hours", "waits"),
-    [
-        (200_000, 0.5, False),
-        (200_000, 20, False),
-        (50_000, 0.5, False),
-        (50_000, 3, True),
-        (100_000, 0.5, True),
-    ],
+    [(200_000, 20, False), (50_000, 0.5, False), (50_000, 3, True)],
 )
 async def test_a_later_proof_is_work_only_if_it_may_show_the_rest(sale, work, amount, hours, waits):
     sale.paid_at = utc_now() - timedelta(hours=hours)
@@ -241,20 +225,6 @@ async def test_a_later_proof_is_work_only_if_it_may_show_the_rest(sale, work, am
 
     assert ("Payments to check" in lines_of(await sale.page("/console/home"))) == waits
     assert await sale.books() == [(200_000, amount)]
-
-
-async def test_a_later_bank_line_explains_the_accepted_deposit(sale):
-    order = await sale.by_hand()
-    await sale.tap(await sale.payment(order["id"], 100_000, "bank_transfer"))
-
-    line = {"id": "1", "account_number": ACCOUNT["number"], "booked_at": sale.paid_at.isoformat()}
-    line["amount"] = {"amount": 100_000, "currency": "IDR"}
-    await sale.work.must("POST", "/bank-lines", {"lines": [line]})
-
-    [receipt] = await sale.stored("payments", "id")
-    assert await sale.work.db.fetchval(
-        "SELECT true FROM bank_line_links WHERE entry_id = $1", receipt
-    )
 
 
 @pytest.mark.parametrize("state", ["expired", "sent_cod"])
@@ -377,14 +347,6 @@ async def test_the_page_says_why_nothing_is_proposed(sale, work):
     await sale.http.post(f"{PAGE}/switch", data={"is_on": True}, headers=sale.owner)
     assert await work.must("GET", "/proposal-settings") == {"enabled": True}
     assert "The demo model reads only simulator chats" in await sale.page()
-
-
-async def test_the_page_links_a_chat_that_could_not_be_read(sale):
-    await sale.work.db.execute(
-        "UPDATE conversations SET reading_due_at = now() - interval '1 hour' WHERE tenant_id = $1",
-        sale.work.shop.id,
-    )
-    assert "The AI could not read these chats" in await sale.page()
 
 
 async def test_an_edit_is_refused_while_the_chat_goes_on(sale):

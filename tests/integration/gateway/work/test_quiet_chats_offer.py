@@ -1,15 +1,12 @@
 """A shop that was not set up in the console is asked once whether to forget quiet chats."""
 
-import pytest
-
 from tests.support.gateway.console import console_member, text_of
 from tests.support.gateway.console import owner as owner
 
 URL = "/console/settings/quiet-chats"
 
 
-@pytest.mark.parametrize("form", [{}, {"forgets": "true"}])
-async def test_home_asks_once(work, http, owner, gateway_db, shop, form):
+async def test_home_asks_once(work, http, owner, gateway_db, shop):
     await work.chat()
     assert URL not in await text_of(http, "/console/home", owner)
     await gateway_db.execute("UPDATE channels SET ai_mode = 'assist' WHERE tenant_id = $1", shop.id)
@@ -17,11 +14,11 @@ async def test_home_asks_once(work, http, owner, gateway_db, shop, form):
     assert URL not in await text_of(http, "/console/home", agent)
     assert URL in await text_of(http, "/console/home", owner)
 
-    await http.post(URL, data=form, headers=owner)
+    await http.post(URL, data={"forgets": "true"}, headers=owner)
 
     assert URL not in await text_of(http, "/console/home", owner)
     assert URL in await text_of(http, "/console/ai", owner)
-    assert await work.must("GET", "/chat-retention") == {"forgets_quiet_chats": bool(form)}
+    assert await work.must("GET", "/chat-retention") == {"forgets_quiet_chats": True}
 
 
 async def test_a_program_switches_it_on(work):

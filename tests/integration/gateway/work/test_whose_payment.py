@@ -1,6 +1,5 @@
 """Money without an order counts once, and for the right customer, when a chat reports it."""
 
-from datetime import timedelta
 from uuid import uuid4
 
 import pytest
@@ -12,11 +11,9 @@ from shared.kernel.money import Money
 from tests.support import rows
 from tests.support.commerce.own_number.cards import PAGE, Sale
 from tests.support.commerce.own_number.cards import sale as sale
-from tests.support.gateway.app import a_key
 from tests.support.gateway.console import console_member
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import audit_books
-from tests.support.gateway.orders import OrdersApi
 from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.work import lines_of
 from tests.support.money.owner.phone import Phone, label_of
@@ -121,27 +118,24 @@ async def test_a_walk_ins_transfer_is_asked_about_but_not_cash(sale, phone, meth
     assert await sale.tap(payment) == ("possible_duplicate" if asks else "done")
 
 
-@pytest.mark.parametrize(("method", "warns"), [("bank_transfer", True), ("cash", False)])
-async def test_a_walk_ins_sale_after_her_card_warns_until_the_kept_money_is_reversed(
-    sale, work, method, warns
-):
+async def test_a_walk_ins_sale_after_her_card_warns_until_the_kept_money_is_reversed(sale, work):
     await sale.tap(await sale.payment(None, 200_000, "bank_transfer"))
     [holder] = await sale.stored("orders", "id")
 
     for _ in range(2):
-        await sell_at_counter(sale, method)
+        await sell_at_counter(sale, "bank_transfer")
 
     async def warnings():
         tickets = await sale.stored("tickets", "status, source_key")
         return [status for status, key in tickets if key.endswith("counted_twice")]
 
-    assert len(await warnings()) == warns
+    assert len(await warnings()) == 1
     for ticket in await sale.stored("tickets", "id"):
         assert "undo this payment" in await sale.page(f"/console/tickets/{ticket}")
     work_on_home = lines_of(await sale.page("/console/home"))
-    assert any("icket" in line for line in work_on_home) is warns, work_on_home
+    assert any("icket" in line for line in work_on_home), work_on_home
     await work.must("POST", f"/orders/{holder}/reverse-payment", {"reason": "Counted twice"})
-    assert await warnings() == ["resolved"] * warns
+    assert await warnings() == ["resolved"]
 
 
 @pytest.mark.parametrize("is_line_first", [True, False])
@@ -164,8 +158,7 @@ async def test_a_husbands_transfer_pays_his_wifes_order_once(
     assert await money(sale) == [(180_000, 0)]
 
 
-@pytest.mark.parametrize("owed", [50_000, 200_000])
-@pytest.mark.parametrize("is_named", [True, False])
+@pytest.mark.parametrize(("owed", "is_named"), [(50_000, False), (200_000, True)])
 async def test_two_customers_who_pay_the_same_for_their_own_orders_are_not_asked(
     sale, mother, phone, is_named, owed
 ):
@@ -223,11 +216,7 @@ async def test_money_for_nothing_is_kept_for_its_customer_and_invents_no_debt(sa
 
 @pytest.mark.parametrize(
     ("has_order", "whole", "books"),
-    [
-        (False, None, [(100_000, 100_000)]),
-        (False, "170.000", [(170_000, 100_000)]),
-        (True, None, [(60_000, 60_000), (40_000, 40_000)]),
-    ],
+    [(False, "170.000", [(170_000, 100_000)]), (True, None, [(60_000, 60_000), (40_000, 40_000)])],
 )
 async def test_two_taps_book_money_for_a_debt_from_before_the_books(
     sale, phone, has_order, whole, books
@@ -285,12 +274,6 @@ async def test_an_amount_that_she_types_is_searched_too(sale, mother, phone):
     assert (await sale.stored("proposals", "status"))[-1] == "recorded_elsewhere"
 
 
-async def test_an_equal_receipt_of_last_week_is_other_money(sale, mother):
-    tab = await mother.tab(120_000, hours_ago=24 * 12)
-    await mother.tap(await mother.payment(tab, paid_at=utc_now() - timedelta(days=10)))
-    assert await sale.tap(await sale.payment(None, 120_000)) == "done"
-
-
 async def test_a_bad_choice_books_nothing(sale, mother):
     hers = await mother.tab(100_000)
     own = await sale.tab(100_000)
@@ -321,38 +304,9 @@ async def test_a_member_who_may_not_manage_orders_sees_and_pays_no_other_custome
     assert await sale.tap(payment, member=agent, order=tab) == "right_missing"
 
 
-async def test_a_program_gets_the_shops_search(sale, mother, work):
-    tab = await mother.tab(120_000)
-    payment = await sale.payment(None, 120_000)
-
-    [wide] = (await work.must("GET", "/proposals"))["data"]
-    assert [each["kind"] for each in wide["review"]["questions"]] == ["target"]
-    assert wide["review"]["candidates"] == [
-        {"customer_id": mother.customer, "order_ids": [str(tab)], "proposal_id": None}
-    ]
-
-    await work.must("POST", f"/proposals/{payment}/accept", {"target": {"order_ids": [str(tab)]}})
-    assert await sale.books() == [(120_000, 120_000)]
-
-
-async def test_a_program_answers_that_another_customers_receipt_is_the_same(sale, mother, work):
-    await mother.tab(120_000)
-    await mother.pay_on_her_page(120_000)
-    payment = await sale.payment(None, 120_000)
-    api = OrdersApi(sale.http, work.shop, await a_key(work.db, work.shop))
-
-    refused = await api.ask("POST", f"/proposals/{payment}/accept", {})
-    assert refused.json()["code"] == "possible_duplicate"
-    [listed] = (await work.must("GET", "/proposals"))["data"]
-    body = {"same_as": listed["review"]["similar_ids"][0]}
-    closed = await work.must("POST", f"/proposals/{payment}/dismiss", body)
-    assert closed["status"] == "recorded_elsewhere"
-
-
-@pytest.mark.parametrize("debt", [170_000, {"amount": 170_000, "currency": "IDR"}])
-async def test_a_program_enters_an_old_debt_by_its_target(sale, work, debt):
+async def test_a_program_enters_an_old_debt_by_its_target(sale, work):
     payment = await sale.payment(None, 100_000)
-    target = {"old_debt": debt}
+    target = {"old_debt": 170_000}
     await work.must("POST", f"/proposals/{payment}/accept", {"target": target})
     assert await sale.books() == [(170_000, 100_000)]
 

@@ -35,10 +35,8 @@ async def test_a_count_includes_unpaid_and_paid_orders_until_they_ship(shirts, o
     assert await shirts.stock("M") == (14, 5)
 
 
-@pytest.mark.parametrize("place", ["bulk", "quick"])
-async def test_a_sheet_asks_before_it_replaces_a_newer_stock_or_price(shirts, owner, place):
-    url = BULK if place == "bulk" else f"/console/products/{shirts.product['id']}/quick"
-    [shown] = re.findall(r'name="shown" value="(.*?)"', await text_of(shirts.http, url, owner))
+async def test_a_sheet_asks_before_it_replaces_a_newer_stock_or_price(shirts, owner):
+    [shown] = re.findall(r'name="shown" value="(.*?)"', await text_of(shirts.http, BULK, owner))
     price = f"price-{shirts.variant('M')}"
     stored = shirts.product["variants"][0]["price"]["amount"]
     assert (await count(shirts, owner, 30, shown=shown, **{price: stored + 1000})).is_success

@@ -335,9 +335,7 @@ def groceries(potatoes="18rb", sugar="17.500"):
     )
 
 
-@pytest.mark.parametrize(
-    ("written", "read"), [("17.50", "17.50"), ("17.50", ""), ("17.500", "19.000"), ("17-18rb", "")]
-)
+@pytest.mark.parametrize(("written", "read"), [("17.50", "17.50"), ("17.500", "19.000")])
 async def test_an_unclear_price_is_asked_for(importer, llm, worker, written, read):
     llm.script(groceries(), groceries(sugar=read))
     await importer.paste(GROCERIES)
@@ -437,21 +435,19 @@ async def test_a_long_list_resumes_after_a_cut_off_a_restart_and_a_failure(
     assert parts == ["1 to 50", "1 to 25", *["26 to 60"] * 3]
 
 
-@pytest.mark.parametrize(
-    ("answer", "message"),
-    [
+async def test_an_unusable_answer_says_so_and_saves_nothing(importer, llm, worker):
+    cases = [
         (Say('{"rows":[{"name":"Soto","price":"15k"}]}', finish="length"), "was cut off"),
         (Say('{"rows":[{"name":"Soto","price":"15k"},{"na'), "was cut off"),
         (Say("Menu yang bagus!"), "could not be used"),
         (rows(), "found no products"),
-    ],
-)
-async def test_an_unusable_answer_says_so_and_saves_nothing(importer, llm, worker, answer, message):
-    llm.rule = lambda _: answer
-    await importer.send(JPEG)
+    ]
+    for answer, message in cases:
+        llm.rule = lambda _, answer=answer: answer
+        await importer.send(JPEG)
 
-    assert message in await importer.page()
-    assert await importer.apply() == {}
+        assert message in await importer.page(), answer
+        assert await importer.apply() == {}, answer
 
 
 async def test_a_reading_counts_against_the_budget_and_text_can_do_without(

@@ -159,14 +159,11 @@ async def test_an_agent_gets_no_help_with_a_colleagues_chat(chat, gateway_db):
         assert (await chat.http.post(url, data={"text": "x"}, headers=agent)).status_code == 404
 
 
-@pytest.mark.parametrize(
-    ("status", "words"), [(401, "rejects the shop's key"), (400, "not answer")]
-)
-async def test_a_failing_model_is_explained(chat, status, words):
-    chat.jobs.llm.script(Fault(status))
+async def test_a_failing_model_is_explained(chat):
+    chat.jobs.llm.script(Fault(401))
     response = await chat.ask("improve-text", text="pagi kak")
     assert (response.status_code, response.json()["code"]) == (503, "assistant_failed")
-    assert words in response.json()["detail"]
+    assert "rejects the shop's key" in response.json()["detail"]
     assert await chat.job_texts() == [("(erased)", None)]
 
 

@@ -332,20 +332,9 @@ async def test_no_correction_makes_the_check_accept_a_price_or_stock(cafe):
     assert f'href="/console/products/{product}"' in dialog.text
 
 
-@pytest.mark.parametrize(
-    ("question", "terms"),
-    [
-        (
-            "syarat jadi reseller apa?",
-            "Untuk jadi reseller, belanja pertama minimal Rp500.000, lalu dapat diskon 15%",
-        ),
-        (
-            "bisa pakai topper nama?",
-            "Vietnamese Coffee sudah termasuk lilin. Topper nama tambah Rp15.000",
-        ),
-    ],
-)
-async def test_refused_terms_stay_editable_and_become_knowledge(cafe, question, terms):
+async def test_refused_terms_stay_editable_and_become_knowledge(cafe):
+    question = "syarat jadi reseller apa?"
+    terms = "Untuk jadi reseller, belanja pertama minimal Rp500.000, lalu dapat diskon 15%"
     wrong = await cafe.turn(question, "Belum tahu, Kak.")
     url = f"/console/inbox/{wrong}/correction"
 

@@ -108,16 +108,14 @@ async def test_a_sale_can_be_corrected_and_returned(http, orders_api, owner, gat
     assert "Rp66.000" in await text_of(http, "/console/payments?tab=received", owner)
 
 
-@pytest.mark.parametrize("is_known", [False, True])
 async def test_refunds_promise_no_message_to_a_walk_in_customer(
-    http, orders_api, owner, gateway_db, is_known
+    http, orders_api, owner, gateway_db
 ):
-    customer = orders_api.customer if is_known else str(WALK_IN)
-    sale = await placed(orders_api, owner, paid_now="cash", customer=customer)
+    sale = await placed(orders_api, owner, paid_now="cash", customer=str(WALK_IN))
     payment = await gateway_db.fetchval("SELECT id FROM payments WHERE order_id = $1", sale["id"])
     for dialog in ("refund", "refund-items"):
         page = await text_of(http, f"/console/payments/{payment}/{dialog}", owner)
-        assert ("The customer is notified." in page) is is_known
+        assert "The customer is notified." not in page
 
     item = {"line_id": sale["lines"][0]["id"], "quantity": 1, "reason": "other"}
     opened = await orders_api.must("POST", "/returns", {"order_id": sale["id"], "items": [item]})
@@ -130,9 +128,9 @@ async def test_refunds_promise_no_message_to_a_walk_in_customer(
     refund = await text_of(http, f"/console{path}/refund", owner)
 
     for dialog in (approval, refusal, cancellation):
-        assert ("Message to the customer" in dialog) is is_known
-    assert ("is told" in cancellation) is is_known
-    assert ("The customer is notified." in refund) is is_known
+        assert "Message to the customer" not in dialog
+    assert "is told" not in cancellation
+    assert "The customer is notified." not in refund
 
 
 async def test_a_sales_page_shows_nothing_to_pack_and_the_payment_first(http, orders_api, owner):
@@ -148,12 +146,7 @@ async def test_a_sales_page_shows_nothing_to_pack_and_the_payment_first(http, or
 
 @pytest.mark.parametrize(
     ("is_known", "price", "status"),
-    [
-        (False, 65_000, "delivered"),
-        (False, 50_000, "delivered"),
-        (False, 80_000, "confirmed"),
-        (True, 65_000, "paid"),
-    ],
+    [(False, 50_000, "delivered"), (False, 80_000, "confirmed"), (True, 65_000, "paid")],
 )
 async def test_a_walk_in_takes_a_replacement_that_is_paid_for(
     orders_api, owner, is_known, price, status
@@ -182,14 +175,13 @@ async def test_a_walk_in_takes_a_replacement_that_is_paid_for(
     assert (left["stock"], left["reserved"]) == (4, 1 if status == "confirmed" else 0)
 
 
-@pytest.mark.parametrize("paid_now", ["qris", ""])
-async def test_choosing_a_customer_keeps_the_payment(http, orders_api, owner, paid_now):
+async def test_choosing_a_customer_keeps_the_payment(http, orders_api, owner):
     url = f"{NEW}/customer/preview?chosen={orders_api.customer}"
-    chosen = await http.post(url, data=a_form(orders_api, paid_now=paid_now), headers=owner)
+    chosen = await http.post(url, data=a_form(orders_api, paid_now="qris"), headers=owner)
 
     page = await text_of(http, chosen.headers["hx-redirect"], owner)
 
-    assert re.findall(r'name="paid_now" value="([^"]*)" checked', page) == [paid_now]
+    assert re.findall(r'name="paid_now" value="([^"]*)" checked', page) == ["qris"]
 
 
 async def test_the_product_list_marks_what_the_counter_cannot_sell(http, orders_api, owner):

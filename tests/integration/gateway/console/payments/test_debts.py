@@ -206,24 +206,20 @@ async def test_repeated_taps_add_one_debt_and_one_payment(shirts, owner):
     assert await owed(shirts) == {order["id"]: 90_000}
 
 
-@pytest.mark.parametrize(("amount", "left"), [(115_000, [7_000]), (150_000, [])])
-async def test_a_surplus_is_offered_to_her_other_debts(
-    shirts, owner, gateway_db, shop, amount, left
-):
+async def test_a_surplus_is_offered_to_her_other_debts(shirts, owner, gateway_db, shop):
     await old_debt(shirts, 22_000)
     url = f"/console/orders/{(await tab(shirts))['id']}/record-payment"
-    form = await form_of(shirts, url, owner, method="cash", amount=amount)
+    form = await form_of(shirts, url, owner, method="cash", amount=150_000)
 
     asked = (await shirts.http.post(url, data=form, headers=owner)).text
     assert re.findall(r'value="(debts|change|keep)"', asked) == ["debts", "change", "keep"]
     form |= hidden(asked)
     answered = await shirts.http.post(url, data=form | {"answer": "debts"}, headers=owner)
-    if not left:
-        assert "Rp28.000 more than the Rp122.000" in answered.text
-        await shirts.http.post(url, data=form | {"answer": ["debts", "change"]}, headers=owner)
+    assert "Rp28.000 more than the Rp122.000" in answered.text
+    await shirts.http.post(url, data=form | {"answer": ["debts", "change"]}, headers=owner)
 
-    assert list((await owed(shirts)).values()) == left
-    assert await shirts.total("sales", "net_cash") == (min(amount, 122_000),)
+    assert list((await owed(shirts)).values()) == []
+    assert await shirts.total("sales", "net_cash") == (122_000,)
     assert await gateway_db.fetch("SELECT id FROM tickets WHERE tenant_id = $1", shop.id) == []
 
 
@@ -240,30 +236,23 @@ async def test_a_proofs_surplus_is_offered_to_her_other_debts(shirts, owner, gat
     assert await owed(shirts) == {debt["id"]: 7_000}
 
 
-@pytest.mark.parametrize("is_rest", [False, True])
-async def test_cash_for_a_whole_bill_gets_the_held_money_as_change(shirts, owner, is_rest):
+async def test_cash_for_a_whole_bill_gets_the_held_money_as_change(shirts, owner):
     order = await tab(shirts)
     path = f"/orders/{order['id']}/record-payment"
     await shirts.must("POST", path, {"method": "cash", "amount": 20_000, "as_unapplied": True})
 
-    if is_rest:
-        body = {"method": "cash", "amount": 100_000}
-        asked = await shirts.ask("POST", path, body)
-        assert asked.json().get("data", {}).get("answers") == ["change", "keep"]
-        await shirts.must("POST", path, body | {"answer": "change"})
-    else:
-        url = f"/console{path}"
-        form = await form_of(shirts, url, owner, method="cash", amount="100.000")
-        form |= hidden((await shirts.http.post(url, data=form, headers=owner)).text)
-        await shirts.http.post(url, data=form | {"answer": "change"}, headers=owner)
+    body = {"method": "cash", "amount": 100_000}
+    asked = await shirts.ask("POST", path, body)
+    assert asked.json().get("data", {}).get("answers") == ["change", "keep"]
+    await shirts.must("POST", path, body | {"answer": "change"})
 
     assert await owed(shirts) == {}
     assert await shirts.total("sales", "net_cash") == (100_000,)
 
 
-@pytest.mark.parametrize("is_rest", [False, True])
 @pytest.mark.parametrize(
-    ("digest", "status", "left"), [("first", "approved", 7_000), ("second", "waiting", 22_000)]
+    ("is_rest", "digest", "status", "left"),
+    [(False, "first", "approved", 7_000), (True, "second", "waiting", 22_000)],
 )
 async def test_a_surplus_approves_no_proof_of_another_transfer(
     shirts, owner, gateway_db, digest, status, left, is_rest

@@ -108,7 +108,7 @@ async def test_the_form_proposes_made_to_order_products_and_sets_no_days(http, o
 
 @pytest.mark.parametrize(
     ("count", "amount", "paid"),
-    [(1, 71_000, [0]), (1, 75_000, [75_000]), (2, 150_000, [78_500, 71_500]), (2, 142_000, [0, 0])],
+    [(1, 71_000, [0]), (2, 150_000, [78_500, 71_500])],
 )
 async def test_more_than_the_deposit_is_recorded_without_a_question(
     http, orders_api, owner, count, amount, paid

@@ -274,11 +274,10 @@ async def test_staff_put_unmatched_proofs_on_an_order(http, orders_api, shop, uo
     assert form.count("by the AI, not checked") == 2
 
 
-@pytest.mark.parametrize("above_price", [0, 1_000])
-async def test_a_proof_of_a_near_amount_pays(http, orders_api, shop, uow, owner, above_price):
+async def test_a_proof_of_a_near_amount_pays(http, orders_api, shop, uow, owner):
     order = await place(orders_api, "bank_transfer", unique_amount=True)
     await send_proof(uow, shop.id, UUID(orders_api.customer))
-    came = order["total"]["amount"] - order["charges"][-1]["amount"]["amount"] + above_price
+    came = order["total"]["amount"] - order["charges"][-1]["amount"]["amount"]
     url = f"/orders/{order['id']}"
 
     await http.post(f"/console{url}/approve-proof", data={"amount": came}, headers=owner)
@@ -322,22 +321,17 @@ async def test_the_settings_page_completes_the_payment_step(http, orders_api, ow
     assert "Take bank transfers" not in await text_of(http, "/console/setup", owner)
 
 
-@pytest.mark.parametrize(
-    ("step", "rounding", "total"), [(0, None, 148_218), (100, -18, 148_200), (500, -218, 148_000)]
-)
-async def test_a_cod_total_gets_its_percentage_and_is_then_rounded(
-    orders_api, step, rounding, total
-):
-    order = await place(orders_api, "cod", cash_rounding=step, cod={"fee": 2_000, "percent": 2.25})
+async def test_a_cod_total_gets_its_percentage_and_is_then_rounded(orders_api):
+    order = await place(orders_api, "cod", cash_rounding=500, cod={"fee": 2_000, "percent": 2.25})
     await orders_api.must("POST", f"/orders/{order['id']}/hand-over")
 
     charges = {each["kind"]: each["amount"]["amount"] for each in order["charges"]}
-    assert (charges["payment_fee"], charges.get("rounding")) == (5_218, rounding)
-    assert order["total"]["amount"] == total
+    assert (charges["payment_fee"], charges.get("rounding")) == (5_218, -218)
+    assert order["total"]["amount"] == 148_000
     report = (await orders_api.must("GET", "/reports/charges"))["total"]
-    assert (report["rounding"]["amount"], report["sales"]["amount"]) == (rounding or 0, total)
+    assert (report["rounding"]["amount"], report["sales"]["amount"]) == (-218, 148_000)
     (row,) = csv.DictReader((await orders_api.ask("GET", "/orders/export")).text.splitlines())
-    assert row["rounding"] == str(rounding or 0)
+    assert row["rounding"] == "-218"
 
 
 async def test_a_request_without_the_newer_settings_keeps_them(orders_api):

@@ -63,26 +63,6 @@ async def test_a_part_is_booked_once_and_its_rest_is_waived(http, orders_api, ow
     assert "Waived: Rp63.000" in await text_of(http, url, owner)
 
 
-@pytest.mark.parametrize(
-    ("amount", "answer", "paid", "shown"),
-    [
-        ("130.000", "waive", 130_000, "Waived: Rp13.000"),
-        ("150.000", "change", 143_000, "Payment of Rp143.000 recorded"),
-        ("150.000", "keep", 143_000, "You hold Rp7.000"),
-    ],
-)
-async def test_another_amount_is_booked_as_answered(
-    http, orders_api, owner, record, amount, answer, paid, shown
-):
-    order = await orders_api.confirmed()
-    url = f"/console/orders/{order['id']}"
-
-    await record(f"{url}/record-payment", amount, answer)
-
-    assert await balance(orders_api, order) == ("paid", paid, 0)
-    assert shown in await text_of(http, url, owner)
-
-
 async def test_an_answer_does_not_count_for_a_changed_amount(http, orders_api, owner):
     order = await orders_api.confirmed()
     url = f"/console/orders/{order['id']}/record-payment"

@@ -16,10 +16,10 @@ URL = "/console/settings"
 PAGES = ("team", "notifications", "labels", "quick-replies", "api-keys", "webhooks", "tools")
 
 
-@pytest.mark.parametrize("name", PAGES)
-async def test_a_page_opens_for_an_owner_and_not_for_an_agent(http, owner, agent, name):
-    await opened_dialogs(http, f"{URL}/{name}", owner)
-    assert (await http.get(f"{URL}/{name}", headers=agent)).status_code == 403
+async def test_a_page_opens_for_an_owner_and_not_for_an_agent(http, owner, agent):
+    for name in PAGES:
+        await opened_dialogs(http, f"{URL}/{name}", owner)
+        assert (await http.get(f"{URL}/{name}", headers=agent)).status_code == 403, name
 
 
 @pytest.mark.quick
