@@ -78,7 +78,8 @@ _CHATS = """
     SELECT {tenant}, id, 0, 'model', jsonb_build_object('cost_nanos', 2100000), 1, at FROM sale;
     INSERT INTO turn_steps (tenant_id, turn_id, step, kind, name, body, result, lease_epoch,
                             created_at)
-    SELECT {tenant}, id, 1, 'tool', 'search_products', jsonb_build_object('request',
+    SELECT {tenant}, id, 1, 'tool', 'search_products', jsonb_build_object(
+               'action', 'search_products', 'outcome', 'nothing', 'request',
                jsonb_build_object('args', jsonb_build_object('query', 'boba ' || bought))),
            '{{"products":[]}}', 1, at
     FROM sale WHERE n % 15 = 0;

@@ -15,7 +15,7 @@ HAS_REPLY_TARGET_SQL = (
 )
 """The customer waits for an answer that the AI promised. A partial index has this condition.
 
-Release 0.4.0 leaves ``promised_at`` when staff reply, and sets only ``attended_at``.
+A promise from before ``attended_at`` counts as kept.
 """
 
 HAS_WAITING_DEAL = "status in ('draft', 'confirmed') and (deal ->> 'status') = 'waiting'"

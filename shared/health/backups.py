@@ -43,9 +43,7 @@ async def read_backup_problems(connection: AsyncConnection, now: datetime) -> li
 
 
 def _copy_problems(copy: Row[Any], now: datetime) -> Iterator[Problem]:
-    # 0.4.0 stores a failure without its time
-    is_failing = copy.failing_since is None or now - copy.failing_since >= _MAX_FAILING
-    if copy.failure and is_failing:
+    if copy.failure and now - copy.failing_since >= _MAX_FAILING:
         yield Problem(ProblemKind.COPY_FAILED, detail=copy.failure)
     elif copy.copied_at is None:
         detail = copy.failure or "the first upload has not finished"

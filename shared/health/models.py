@@ -18,12 +18,12 @@ RETIREMENT_ADVICE: Final = timedelta(days=90)
 """How long before its retirement a model is first reported."""
 _RETIREMENT_WARNING: Final = timedelta(days=14)
 _KEY_FAULTS: Final = (ModelFault.NO_CREDIT, ModelFault.KEY_REJECTED)
-_MAY_HAVE_FAULT: Final = model_health.c.fault.is_not(None) | model_health.c.is_unreachable
+_HAS_FAULT: Final = model_health.c.fault.is_not(None)
 _NOTABLE: Final = (
     select(model_health)
     .join(tenants, tenants.c.id == model_health.c.tenant_id)
     .where(tenants.c.status == "active")
-    .where(_MAY_HAVE_FAULT | model_health.c.retires_on.is_not(None))
+    .where(_HAS_FAULT | model_health.c.retires_on.is_not(None))
 )
 
 
@@ -81,21 +81,8 @@ async def read_model_problems(
 
 async def request_model_check(connection: AsyncConnection, tenant_id: TenantId) -> None:
     """Have the shop's failing models probed at once."""
-    failing = update(model_health).filter_by(tenant_id=tenant_id).where(_MAY_HAVE_FAULT)
+    failing = update(model_health).filter_by(tenant_id=tenant_id).where(_HAS_FAULT)
     await connection.execute(failing.values(check_at=func.platform_now()))
-
-
-def fault_columns(fault: ModelFault | None) -> dict[str, Any]:
-    """Return the columns that store a fault. 0.5.0 cannot read ``unreachable`` in ``fault``."""
-    is_unreachable = fault is ModelFault.UNREACHABLE
-    return {"fault": None if is_unreachable else fault, "is_unreachable": is_unreachable}
-
-
-def stored_fault(row: Row[Any]) -> ModelFault | None:
-    """Return a row's fault. After a rollback, a recovery clears only ``is_suspect``."""
-    if row.fault is not None:
-        return ModelFault(row.fault)
-    return ModelFault.UNREACHABLE if row.is_unreachable and row.is_suspect else None
 
 
 def _failure_kind(fault: ModelFault, *, is_outage: bool) -> ProblemKind:
@@ -107,7 +94,8 @@ def _failure_kind(fault: ModelFault, *, is_outage: bool) -> ProblemKind:
 def _problems_of(row: Row[Any], today: date) -> Iterator[Problem]:
     owner = "the platform's" if row.is_platform_model else "its own"
     subject = f"on {owner} configuration"
-    if fault := stored_fault(row):
+    if row.fault is not None:
+        fault = ModelFault(row.fault)
         yield ModelFailure(
             _failure_kind(fault, is_outage=row.is_outage),
             row.model,

@@ -38,7 +38,7 @@ class Detail(str):
 
     @classmethod
     def restore(cls, detail: str, message_id: str, values: dict[str, Any]) -> Self:
-        """Rebuild a detail from its `parts`. Earlier releases stored no id and no values."""
+        """Rebuild a detail from its `parts`. A text without an id is its own."""
         self = str.__new__(cls, detail)
         self.message_id = message_id or detail
         self.values = {k: cls.restore(**v) if isinstance(v, dict) else v for k, v in values.items()}

@@ -1,10 +1,12 @@
-"""Maps rows to dataclasses and back, by field name.
+"""Maps rows and JSON values to dataclasses and back, by field name.
 
-Only a field that the driver reads and writes as it is gets copied. Any other, such as an enum,
-a tuple or a value object, is passed by name. Nothing falls back to a default.
+In a row, only a field that the driver reads and writes as it is gets copied. Any other, such as an
+enum, a tuple or a value object, is passed by name. Nothing falls back to a default.
+
+A JSON column takes a dataclass as it is, and stores all its fields.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import fields
 from datetime import date, datetime, timedelta
 from decimal import Decimal
@@ -15,6 +17,7 @@ from typing import (
     Final,
     Literal,
     NewType,
+    TypeForm,
     Union,
     get_args,
     get_origin,
@@ -22,11 +25,13 @@ from typing import (
 )
 from uuid import UUID
 
+from pydantic import TypeAdapter
 from sqlalchemy import Table
 
 _SCALARS: Final = {str, bytes, bool, int, float, Decimal, UUID, date, datetime, timedelta, NoneType}
 _CONTAINERS: Final = {Union, UnionType, list, dict, Sequence, Mapping}
 _SET_BY_REPOSITORY: Final = ("tenant_id", "id", "version")
+_adapter: Callable[[Any], TypeAdapter[Any]] = cache(TypeAdapter)
 
 
 def from_row[T](cls: type[T], row: Mapping[Any, Any], /, **given: object) -> T:
@@ -51,6 +56,19 @@ def to_row(
     """
     names = _columns_to_write(type(source), table, but, *given)  # type: ignore[arg-type]
     return {name: getattr(source, name) for name in names} | given
+
+
+def from_stored[T](kind: TypeForm[T], stored: object) -> T:
+    """Build a value from a JSON column. A missing key gives its field's default."""
+    value: T = _adapter(kind).validate_python(stored)
+    return value
+
+
+def to_stored[T](kind: TypeForm[T], value: T, *, with_defaults: bool = False) -> Any:
+    """Return JSON values, without the fields that have their default. A decimal becomes text."""
+    return _adapter(kind).dump_python(
+        value, mode="json", exclude_defaults=not with_defaults, warnings=False
+    )
 
 
 @cache

@@ -292,7 +292,6 @@ model_health = tenant_table(
     timestamp_column("recovered_at"),
     Column("is_outage", Boolean, nullable=False, server_default=text("false")),
     Column("is_suspect", Boolean, nullable=False, server_default=text("false")),
-    Column("is_unreachable", Boolean, nullable=False, server_default=text("false")),
     timestamp_column("check_at", now=True),
     belongs_to("tenants", ondelete="CASCADE"),
 )

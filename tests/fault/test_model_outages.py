@@ -265,7 +265,7 @@ async def test_a_spent_budget_is_an_outage_until_it_is_raised_or_renewed(path, e
     assert path.said() == [ANSWER, STAFF_WILL_ANSWER, ANSWER]
 
 
-async def test_chats_that_0_4_0_handed_over_for_the_model_return_and_its_ticket_is_resolved(path):
+async def test_chats_handed_over_for_the_model_return_and_its_ticket_is_resolved(path):
     uow = partial(SqlUnitOfWork, path.work.database, path.shop.id)
     respond(path, Fault(503, {"retry-after": "60"}))
     reasons = {CUSTOMER: "model_quota_spent", TAKEN: "model_quota_spent", ASKED_FOR: "complaint"}
@@ -276,7 +276,7 @@ async def test_chats_that_0_4_0_handed_over_for_the_model_return_and_its_ticket_
             await hand_over_to_staff(work, conversation, HandOver(reason=reason, summary=""))
             await work.commit()
     async with uow() as work:
-        text = SystemText("model_failing", {"model": path.model})
+        text = SystemText("model_outage", {"model": path.model})
         key = f"model {path.model} model_quota_spent 2026-12-01"
         draft = TicketDraft.of_system(text, priority=TicketPriority.URGENT, source_key=key)
         await open_ticket(work, draft, opened_by=PLATFORM)
@@ -328,7 +328,6 @@ async def test_an_unreachable_provider_is_one_named_outage_until_it_answers(
         for seconds in (61, 300):
             await sweep(path, after=seconds)
             assert await outages(path) == [ProblemKind.MODEL_UNREACHABLE]
-    assert await path.db.fetchval("SELECT fault FROM model_health") is None  # for 0.5.0
 
     respond(path, Say(ANSWER))
     await path.db.execute("UPDATE model_health SET check_at = platform_now()")

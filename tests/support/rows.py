@@ -29,8 +29,9 @@ FREE_DELIVERY = json.dumps({
     "order_prefix": "", "hold_minutes": 60, "most_per_line": 10_000, "most_holds": 3,
     "shipping": {
         "flat_fee": 0, "tiers": [], "origin": None, "free_from": None, "pick_up": True,
-        "service_fee": 0, "free_by_choice": True,
+        "service_fee": 0, "free_by_choice": True, "delivers": True,
     },
+    "remind_minutes": 15, "quiet_hours": ["21:00:00", "08:00:00"], "vip": {},
 })  # fmt: skip
 """The default selling rules, of a shop that has chosen to deliver free. A new one has ``{}``."""
 

@@ -2,12 +2,9 @@
 
 import re
 
+from commerce_agent.domain.value_objects.pause_cause import PauseCause
 from tests.upgrade.release import CHATS, RELEASE_0_1, RELEASE_0_3
 
-_FORMER_TOOL = re.compile(
-    "'(quote_total|check_stock|create_order|update_order_item|remove_from_order"
-    "|request_order_change|action|about|repeat)'"
-)
 _HAD_TWINS = (
     *("variants", "order_lines", "stock_movements", "stock_losses", "price_list_prices"),
     *("orders", "order_versions"),
@@ -20,6 +17,18 @@ _DROPPED = {
     "payment_accounts": {"uses_invoices", "has_invoice_fallback", "invoice_fallback_at"},
 }
 _FILLED = {"remitted", "transaction_at", "collected_at"}
+_RESHAPED = {
+    "tenants": {"selling", "delivery", "payment_settings"},
+    "orders": {"delivery"},
+    "order_versions": {"content"},
+    "returns": {"lines"},
+    "import_changes": {"before", "after"},
+    "turn_steps": {"name", "body", "passages"},
+    "sends": {"question"},
+    "alert_senders": {"health_alerts"},
+    "model_health": {"is_unreachable"},
+}
+"""Columns whose values have another form now. The tests of their migrations compare them."""
 
 
 def migrated_columns(release, table, row):
@@ -31,6 +40,8 @@ def migrated_columns(release, table, row):
             return {"state"}  # it was left in `payment` after its order was paid
     if table == "customers" and release is RELEASE_0_3:
         return {"total_spent"}  # it counted shared money twice
+    if table == "stock_movements" and row.get("receipt_id") and row["kind"] == "counted":
+        return {"kind"}  # a sale elsewhere
     if table == "products":
         return {"search"}  # generated from the other columns
     if table == "proposals" and "asked_order_id" in str(row["content"]):
@@ -43,16 +54,8 @@ def migrated_columns(release, table, row):
         return {"body", "refund_reason"}
     if table == "orders" and row["status"] == "draft" and row.get("replaces"):
         return {"is_correction", "adjustments"}  # it now corrects its original
-    if table == "turn_steps" and _FORMER_TOOL.search(str(row["body"])):
-        return {"name", "body"}
     if table == "import_runs":
         return {"run"}  # two repairs are gone
-    if table == "tenants":
-        is_converted = {
-            "payment_settings": "wider_matching" in str(row),
-            "selling": "free_by_choice" not in str(row),
-        }
-        return {column for column in is_converted if is_converted[column]}
     return {"version_num"} if table == "alembic_version" else set()
 
 
@@ -78,9 +81,13 @@ def _bookkeeping(table, row):
 def changed_rows(release, before, after):
     """Return the table and content of each row of ``before`` that ``after`` lacks."""
     changed = []
+    for chat in after["conversations"]:
+        cause = chat["pause_cause"]
+        chat["owner_reason"] = cause and PauseCause(cause).sentence(chat["pause_detail"])
     for table, rows in before.items():
         for row in _merged(rows) if table in _HAD_TWINS else rows:
             skipped = migrated_columns(release, table, row) | _bookkeeping(table, row)
+            skipped |= _RESHAPED.get(table, set())
             kept = {name: row[name] for name in row.keys() - skipped}
             if not any(kept.items() <= each.items() for each in after[table]):
                 changed.append((table, row))

@@ -35,6 +35,7 @@ from commerce_agent.infrastructure.persistence.tickets import tables as ticket_t
 from gateway.infrastructure.persistence import tables as gateway_tables
 from llm_worker.infrastructure.persistence import tables as llm_tables
 from shared.persistence import tables as shared_tables
+from shared.persistence.metadata import metadata
 from shared.persistence.migrate import migrate, write_sql
 from shared.security.crypto import KeyRing
 from tests.support.rows import (
@@ -75,7 +76,6 @@ CONTEXTS = (
 
 
 def all_tables() -> MetaData:
-    (metadata,) = {context.metadata for context in CONTEXTS}
     return metadata
 
 

@@ -87,11 +87,11 @@ async def test_63_a_bot_that_answers_every_answer_is_left_to_a_person(
         await platform.deliver(hooks.message(last, chat=number))
         await platform.settle()
     conversation = await platform.path.one(
-        "SELECT owner, owner_reason FROM conversations WHERE tenant_id = $1", platform.tenant.id
+        "SELECT owner, pause_detail FROM conversations WHERE tenant_id = $1", platform.tenant.id
     )
-    assert (conversation["owner"], conversation["owner_reason"]) == (
+    assert (conversation["owner"], conversation["pause_detail"]) == (
         "person",
-        "handed over: too_many_replies",
+        "too_many_replies",
     )
     replies = await platform.path.fetch(
         "SELECT DISTINCT reply_id FROM sends WHERE tenant_id = $1 AND kind = 'ai'",

@@ -176,7 +176,8 @@ async def test_why_this_reply_shows_the_call_and_its_failure(http, gateway_db, s
         " owner_epoch, turn_id) SELECT $1, gen_random_uuid(), $2, $3, 1, 'ai', reply_id, 'Maaf', 1,"
         " id FROM turn RETURNING id::text",
         *(shop.id, shop.channel_id, conversation),
-        '{"request": {"name": "custom_book", "args": {"guests": 4}, "problem": null}}',
+        '{"request": {"name": "custom_book", "args": {"guests": 4}, "problem": null},'
+        ' "action": "custom_book", "outcome": "failed", "error": "tool_failed"}',
         '{"error":{"code":"tool_failed","cause":"timeout"}}',
     )
     _, owner = await console_member(gateway_db, shop)

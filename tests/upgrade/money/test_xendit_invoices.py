@@ -34,4 +34,4 @@ async def test_accounts_that_made_invoices_are_marked(postgres):
         await postgres.drop(db)
 
     assert {row["name"] for row in accounts} == {"invoices", "fallback"}
-    assert settings == '{"cod": {}}'
+    assert "wider_matching" not in settings

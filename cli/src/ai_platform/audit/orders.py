@@ -144,7 +144,7 @@ RULES = (
             WHERE o.tenant_id = ANY(:tenants) AND o.requested IS NOT NULL
               AND o.requested ->> 'status' IS NULL AND NOT EXISTS (
                   SELECT FROM tickets t WHERE t.tenant_id = o.tenant_id AND t.order_id = o.id
-                    AND t.source_key LIKE '% correction_requested')
+                    AND t.issue IN ('correction_requested', 'cancellation_requested'))
             """,
     ),
     Rule(

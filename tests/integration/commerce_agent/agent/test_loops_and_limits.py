@@ -21,7 +21,7 @@ async def test_a_machine_is_handed_over_although_the_model_searches_each_time(ch
     assert await chat.say(text.format(5)) == hand_over_line("id")
 
     env = chat.chat_env
-    assert (await env.conversation())["owner_reason"] == "handed over: too_many_replies"
+    assert (await env.conversation())["pause_detail"] == "too_many_replies"
     await env.people.return_to_ai(env.tenant, await env.conversation_id(), actor="rina")
     assert await chat.say(text.format(6), "Baik.") == "Baik."
 

@@ -118,12 +118,6 @@ async def test_any_field_that_comes_with_a_call_goes_back_unchanged(of_message, 
     assert spoken.provider_data.isprintable()  # PostgreSQL's JSON takes no NUL
 
 
-def test_an_answer_without_provider_data_is_stored_as_before():
-    body = journal_codec.to_json(ModelResponseStep(text="Halo"))
-    assert "provider_data" not in body
-    assert journal_codec.from_json("model", body) == ModelResponseStep(text="Halo")
-
-
 END_USERS = {
     "openai": "safety_identifier",
     "azure": "safety_identifier",

@@ -1,10 +1,9 @@
-"""The journal says what each tool call did, also where an earlier release wrote it."""
+"""The journal says what each tool call did."""
 
 import json
 
 import pytest
 
-from commerce_agent.infrastructure.persistence.turns.step_outcomes import outcome_of
 from tests.support.commerce.consent import chat as chat
 from tests.support.fakes.scripted_model import asks, says
 
@@ -39,8 +38,3 @@ async def test_the_steps_of_a_sale_store_what_happened(chat):
         ("cancel_order", "refused"),
         ("cancel_order", "cancelled"),
     ]
-    for body in bodies:
-        stored = outcome_of(body)
-        as_released = {key: value for key, value in body.items() if key not in stored}
-        stored["details"].pop("needs_delivery", None)  # no release asked by itself
-        assert outcome_of(as_released) == stored

@@ -131,7 +131,7 @@ class Shop:
         chat = await rows.a_conversation(
             *(self.db, self.id, self.channel, customer),
             address=address,
-            owner_reason=word,
+            pause_detail=word,
             handles={word: str(new_id())},
             handover={"reason": word, "summary": word},
         )
@@ -145,9 +145,9 @@ class Shop:
         await self.db.execute("UPDATE sends SET failed_ids = $2 WHERE id = $1", send, [word])
         await self.db.execute("UPDATE sends SET notice = fallback WHERE id = $1", send)
         turn = await rows.a_turn(self.db, chat, reason=word, summary=word)
-        search = {"request": {"args": {"query": word}}}
+        search = {"request": {"args": {"query": word}}, "details": {"not_found": [word]}}
         step = {"turn_id": turn, "step": 1, "lease_epoch": 0, "kind": "tool", "body": search}
-        await self.add("turn_steps", name="search_products", result=f'"products":[] {word}', **step)
+        await self.add("turn_steps", name="search_products", result=word, **step)
 
         here = {"conversation_id": chat.id}
         now = utc_now()

@@ -21,7 +21,7 @@ async def test_taking_over_twice_is_once(chat_env: ChatEnv) -> None:
 
     conversation = await chat_env.conversation()
     assert (conversation["owner"], conversation["owner_epoch"]) == ("person", 2)
-    assert conversation["owner_reason"] == "taken over by rina"
+    assert (conversation["pause_cause"], conversation["pause_detail"]) == ("taken_over", "rina")
     assert await chat_env.count("domain_events", "name = 'conversation.taken_over'") == 1
 
 

@@ -126,9 +126,9 @@ async def test_an_unknown_error_three_times_hands_over_and_is_not_silent(chat_en
 
     assert len(chat_env.agent.turns) == 3
     conversation = await chat_env.conversation()
-    assert (conversation["owner"], conversation["owner_reason"]) == (
+    assert (conversation["owner"], conversation["pause_detail"]) == (
         "person",
-        "handed over: unexpected_error",
+        "unexpected_error",
     )
     assert await chat_env.bubbles() == [TO_STAFF]
     assert await chat_env.answered() == {"halo": "handed_over"}

@@ -10,8 +10,10 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from commerce_agent.domain.entities.tenant import ShopProfile
-from commerce_agent.domain.services.delivery.rules import Area, Zone
+from commerce_agent.domain.services.delivery.couriers import CourierAccount
+from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, Zone
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
+from commerce_agent.domain.value_objects.payment_settings import CodRule, PaymentSettings
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.infrastructure.persistence.tenants import repository, settings
 from gateway.infrastructure.persistence import audit_log
@@ -48,12 +50,14 @@ async def test_every_audited_column_has_a_label(gateway_db):
 
 def test_every_key_of_a_shops_settings_has_a_label():
     writers = (
-        *(repository._selling_row, repository._tax_row, repository.delivery_rules_row),
+        *(repository._selling_row, repository._tax_row, settings.delivery_rules_row),
         *(repository.follow_up_rules_row, settings.service_row, settings.payment_settings_row),
     )
     keys = {key for each in writers for key in re.findall(r'"(\w+)":', inspect.getsource(each))}
-    whole = (ShopProfile, Area, Zone, DepositRule, DepositSettings)
+    whole = (ShopProfile, Area, Zone, DepositRule, DepositSettings, CourierAccount)
+    whole += (DeliveryRules, PaymentSettings, CodRule)
     keys |= {field.name for each in whole for field in fields(each)}
+    keys -= {"lead_time", "holds", "rate"}  # stored as numbers, under other names
 
     assert len(keys) > 60
     assert set(map(recorded_name, keys)) - NAMED == set()

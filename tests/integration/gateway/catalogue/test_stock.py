@@ -195,6 +195,6 @@ async def test_a_sale_elsewhere_counts_once_and_takes_no_reserved_units(
     assert (level["on_hand"], level["reserved"]) == (7, 2)
     assert (await text_of(http, page, agent)).count("<b>Sold elsewhere") == 1
     stored = await gateway_db.fetch("SELECT kind FROM stock_movements WHERE receipt_id = $1", key)
-    assert [row["kind"] for row in stored] == ["counted"]  # a kind that release 0.3.0 knows
+    assert [row["kind"] for row in stored] == ["sold_elsewhere"]
     async with gateway_db.admin() as connection:
         assert [each for each in await audit_database(connection) if "stock" in each.rule] == []

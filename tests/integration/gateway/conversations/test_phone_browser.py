@@ -19,7 +19,7 @@ pytestmark = pytest.mark.browser
 
 LONG_NAME = "Hj. Siti Nurhaliza Rahmawati Kusumaningrum (Reseller Bandung Timur)"
 HAND_OVER = """
-    UPDATE conversations SET owner = 'person', owner_reason = 'handed over: customer_asked',
+    UPDATE conversations SET owner = 'person', pause_cause = 'handed_over',
         owner_since = now(), attention = '{not_delivered}',
         handover = jsonb_build_object('reason', 'customer_asked', 'team', '',
                                       'summary', repeat('Ingin menukar ukuran gamis. ', 9))

@@ -39,8 +39,9 @@ async def test_reasons_come_with_their_chats_and_baskets(books, http, owner, age
     solved = await books.chat()
     await books.says(solved, at("03-07 10:00"))
     await books.answers(solved, at("03-07 10:01"))
-    search = {"name": "search_products", "body": {"request": {"args": {"query": "boba"}}}}
-    await books.step(solved, at("03-07 10:00"), kind="tool", result='{"products":[]}', **search)
+    search = {"action": "search_products", "request": {"args": {"query": "boba"}}}
+    step = {"kind": "tool", "name": "search_products", "body": search | {"outcome": "nothing"}}
+    await books.step(solved, at("03-07 10:00"), **step)
 
     price, sold_out = (await books.report("lost-sales", limit=1))["data"]
 

@@ -244,7 +244,7 @@ async def test_a_service_that_only_collects_is_not_booked_for_a_drop_off(
     quote |= {"expires_at": "2026-01-01T00:00:00+00:00", "courier": "jne", "service": "reg"}
     await store.db.execute(
         "UPDATE orders SET delivery = delivery || $2::text::jsonb WHERE id = $1",
-        *(order["id"], json.dumps({"quote": quote, "only_collection": "pick_up"})),
+        *(order["id"], json.dumps({"quote": quote | {"only_collection": "pick_up"}})),
     )
 
     refused = await book(http, agent, order, collection="drop_off")

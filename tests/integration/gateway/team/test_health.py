@@ -251,8 +251,8 @@ async def test_a_cause_that_is_found_late_is_told_at_once_and_alone(platform, sh
     await platform.pass_time(minutes=5)
     await platform.db.execute(
         "INSERT INTO model_health"
-        " (tenant_id, role, model, failing_since, is_unreachable, is_suspect, is_outage)"
-        " VALUES ($1, 'chat', 'luna', now(), true, true, true)",
+        " (tenant_id, role, model, failing_since, fault, is_suspect, is_outage)"
+        " VALUES ($1, 'chat', 'luna', now(), 'unreachable', true, true)",
         shop.id,
     )
 

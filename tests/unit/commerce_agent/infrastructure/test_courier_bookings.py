@@ -28,7 +28,10 @@ from commerce_agent.domain.services.delivery.couriers import (
 from commerce_agent.infrastructure.delivery.biteship_client import BiteshipClient
 from commerce_agent.infrastructure.delivery.gateways import SandboxCouriers
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
-from commerce_agent.infrastructure.persistence.delivery import delivery_rules_row, to_delivery_rules
+from commerce_agent.infrastructure.persistence.tenants.settings import (
+    delivery_rules_row,
+    to_delivery_rules,
+)
 from shared.kernel.clock import utc_now
 from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM, FakeBiteship
 from tests.support.fakes.fake_waha import Hang, Reset, Status

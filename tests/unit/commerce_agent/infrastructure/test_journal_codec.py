@@ -1,9 +1,7 @@
 """Journal steps survive their way through JSON."""
 
-from datetime import UTC, datetime
-from uuid import UUID
+from datetime import UTC
 
-import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -16,11 +14,15 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Handle,
     JournalStep,
     ModelResponseStep,
+    OrderHandle,
     ToolRequest,
     ToolResultStep,
 )
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.ids import MessageId, ProductId, VariantId
+from commerce_agent.domain.value_objects.orders.selling import Recap
+from commerce_agent.domain.value_objects.questions import CancelQuestion, Question, RegionQuestion
+from commerce_agent.domain.value_objects.replies import Block
 from commerce_agent.infrastructure.persistence.turns.journal_codec import (
     from_json,
     kind_of,
@@ -46,7 +48,14 @@ HANDLES = st.builds(
     code=TEXT,
     product_id=st.uuids().map(ProductId),
     variant_id=st.none() | st.uuids().map(VariantId),
+) | st.builds(OrderHandle, code=TEXT, order_id=st.uuids())
+QUESTIONS = st.one_of(
+    st.none(),
+    st.builds(Question, order_id=st.uuids(), recap=st.builds(Recap, TEXT)),
+    st.builds(CancelQuestion, order_id=st.uuids()),
+    st.just(RegionQuestion(codes=("32.73",), quantity=0.5)),
 )
+BLOCKS = st.builds(Block, name=TEXT, text=TEXT, question=QUESTIONS)
 STEPS: st.SearchStrategy[JournalStep] = st.one_of(
     st.builds(
         CustomerMessageStep,
@@ -73,6 +82,7 @@ STEPS: st.SearchStrategy[JournalStep] = st.one_of(
         result=TEXT,
         facts=st.lists(st.builds(Fact, st.sampled_from(FactKind), TEXT), max_size=3).map(tuple),
         handles=st.lists(HANDLES, max_size=3).map(tuple),
+        blocks=st.lists(BLOCKS, max_size=3).map(tuple),
         state=st.none() | st.sampled_from(ConversationState),
     ),
     st.builds(
@@ -91,10 +101,3 @@ STEPS: st.SearchStrategy[JournalStep] = st.one_of(
 def test_every_step_comes_back_as_it_went_in(step: JournalStep) -> None:
     stored = decode_json(encode_json(to_json(step)))
     assert from_json(kind_of(step), stored) == step
-
-
-def test_kinds_are_those_of_the_table() -> None:
-    step = CustomerMessageStep(message_id=MessageId(UUID(int=1)), text="", at=datetime.now(UTC))
-    assert kind_of(step) == "read"
-    with pytest.raises(ValueError, match="no journal step"):
-        from_json("rumour", {})

@@ -30,6 +30,7 @@ from shared.kernel.ids import ChannelId, ConversationId, new_id
 from shared.kernel.json_codec import decode_json, encode_json
 from shared.kernel.money import Money
 from shared.kernel.tasks import Claim, Queue, Task
+from shared.persistence.mapping import from_stored, to_stored
 from shared.security.crypto import TenantCipher
 
 TURN_TASK: Final = "conversation.turn"
@@ -507,16 +508,7 @@ class Alert:
     """The event of a customer's correction, of which those who get ``kind`` are told."""
 
     def task(self, event_id: UUID) -> Task:
-        payload = {
-            "kind": self.kind,
-            "subject_id": str(self.subject_id),
-            "member_id": str(self.member_id),
-            "device_id": self.device_id and str(self.device_id),
-            "actor": self.actor,
-            "reason": self.reason,
-            "work": self.work and asdict(self.work),
-            "correction_id": self.correction_id and str(self.correction_id),
-        }
+        payload = to_stored(Alert, self, with_defaults=True)
         # An order's next correction replaces the alert that still waits.
         cause = f"corrected {self.subject_id}" if self.correction_id else event_id
         key = f"{cause} {self.device_id or self.member_id}"
@@ -524,17 +516,7 @@ class Alert:
 
     @classmethod
     def of(cls, claim: Claim) -> Alert:
-        payload = claim.payload
-        return cls(
-            kind=AlertKind(payload["kind"]) if payload["kind"] else None,
-            subject_id=UUID(payload["subject_id"]),
-            member_id=UserId(UUID(payload["member_id"])),
-            device_id=UUID(payload["device_id"]) if payload["device_id"] else None,
-            actor=payload["actor"],
-            reason=Attention(payload["reason"]) if payload.get("reason") else None,
-            work=WorkAlert(**payload["work"]) if payload.get("work") else None,
-            correction_id=UUID(each) if (each := payload.get("correction_id")) else None,
-        )
+        return from_stored(Alert, claim.payload)
 
 
 EMAIL_TASK: Final = "email.send"

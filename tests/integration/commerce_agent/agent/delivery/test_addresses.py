@@ -21,7 +21,8 @@ RECAP = says("[[order]]")
 
 async def pins(chat):
     rows = await chat.chat_env.db.fetch("SELECT delivery::text FROM orders ORDER BY created_at")
-    return [json.loads(each["delivery"])["location"] for each in rows]
+    found = (json.loads(each["delivery"]).get("location") for each in rows)
+    return [pin and [pin["latitude"], pin["longitude"]] for pin in found]
 
 
 async def test_a_pin_stays_with_its_corrected_address_and_passes_to_no_other(chat):

@@ -130,7 +130,5 @@ async def test_a_shop_that_drops_off_sells_no_service_that_only_collects(shop, b
 async def test_a_quote_keeps_that_its_service_only_collects(shop, biteship):
     biteship.without_drop_off.add("sicepat")
     await order_to_surabaya(shop, RECAP, courier="termurah", payment="transfer")
-    stored = (
-        "SELECT delivery->>'only_collection', delivery->'quote' ? 'only_collection' FROM orders"
-    )
-    assert [tuple(row) for row in await shop.chat_env.db.fetch(stored)] == [("pick_up", False)]
+    stored = "SELECT delivery #>> '{quote,only_collection}' FROM orders"
+    assert await shop.chat_env.db.fetchval(stored) == "pick_up"

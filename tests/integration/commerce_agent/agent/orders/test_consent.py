@@ -207,14 +207,3 @@ async def test_the_question_whether_to_order_reopens_a_recap_after_staff_wrote(c
     await chat.say("ya")
 
     assert await chat.status() == "confirmed"
-
-
-@pytest.mark.parametrize(
-    ("reply", "answers", "status"),
-    [("[[order]]", [], "confirmed"), ("[[order]]\nMau donat?", [says("Baik")], "draft")],
-)
-async def test_a_recap_that_the_previous_release_sent_is_still_open(chat, reply, answers, status):
-    await chat.recap(reply)
-    await chat.chat_env.db.execute("UPDATE sends SET question = NULL")
-    await chat.say("ya", *answers)
-    assert await chat.status() == status

@@ -9,6 +9,7 @@ from tests.support.commerce.agent import OpenShop, ask
 from tests.support.commerce.sales import ADD, QUOTE, SEARCH, a_sale, order, recap_sent, results
 from tests.support.fakes.memory_provider import MemoryProvider
 from tests.support.fakes.scripted_model import Answer, ScriptedModel, asks, says
+from tests.support.rows import FREE_DELIVERY
 
 
 @pytest.mark.quick
@@ -116,7 +117,7 @@ async def test_the_order_of_another_customer_is_unknown(open_shop: OpenShop) -> 
         assert await order(chat_env) == placed
 
 
-BY_DISTANCE = {
+BY_DISTANCE = json.loads(FREE_DELIVERY) | {
     "order_prefix": "KB",
     "hold_minutes": 60,
     "most_per_line": 100,
@@ -129,6 +130,7 @@ BY_DISTANCE = {
         "free_from": None,
         "pick_up": True,
         "service_fee": 0,
+        "delivers": True,
     },
 }
 
@@ -164,7 +166,7 @@ async def test_a_pin_gives_the_place_and_the_fee(open_shop: OpenShop) -> None:
         assert json.loads(quoted["delivery"]) == {
             "method": "shipping",
             "address": "Jl. Braga 10, Bandung",
-            "location": [-6.2, 106.8],
+            "location": {"latitude": -6.2, "longitude": 106.8},
         }
         assert "Ongkir: Rp15.000" in (await chat_env.bubbles())[-1]
 

@@ -84,8 +84,7 @@ async def cafe(open_shop, test_database, monkeypatch):
         yield cafe
 
 
-@pytest.mark.parametrize("is_released", [False, True])
-async def test_the_trace_says_what_each_call_did(cafe, is_released):
+async def test_the_trace_says_what_each_call_did(cafe):
     calls = asks(
         ("confirm_order", {}),
         ("update_basket", {"items": [{"product": "p9", "quantity": 1}]}),
@@ -93,10 +92,6 @@ async def test_the_trace_says_what_each_call_did(cafe, is_released):
         ("stop_messages", {"scope": "marketing"}),
     )
     message = await cafe.turn("paketnya bocor", calls, "Maaf, Kak.")
-    if is_released:
-        await cafe.env.db.execute(
-            "UPDATE turn_steps SET body = body - ARRAY['action', 'outcome', 'error', 'details']"
-        )
 
     why = await cafe.get(f"/conversations/{message}/why")
     panel = await cafe.http.get(f"/console/inbox/{message}/why", headers=await cafe.member())

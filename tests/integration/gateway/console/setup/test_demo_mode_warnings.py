@@ -45,11 +45,8 @@ async def test_the_banners_show_only_while_a_number_is_connected(
 async def test_a_live_shop_is_told_that_it_has_no_delivery_fee(
     http, agent, gateway_db, shop, terms, is_told
 ):
-    shipping = {
-        "flat_fee": 0, "tiers": [], "origin": None, "free_from": None, "pick_up": True,
-        "service_fee": 0, "free_by_choice": False,
-    } | terms  # fmt: skip
-    selling = {"order_prefix": "", "hold_minutes": 60, "most_per_line": 9, "most_holds": 3}
+    selling = json.loads(rows.FREE_DELIVERY)
+    shipping = selling["shipping"] | {"free_by_choice": False} | terms
     await gateway_db.execute(
         "UPDATE tenants SET selling = $2 WHERE id = $1",
         *(shop.id, json.dumps(selling | {"shipping": shipping})),

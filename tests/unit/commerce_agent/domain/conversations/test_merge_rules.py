@@ -18,6 +18,7 @@ from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus as Status
 from commerce_agent.domain.value_objects.customers.contact import ConsentSource, MarketingConsent
+from commerce_agent.domain.value_objects.pause_cause import PauseCause as Cause
 from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.tables import conversations, customers
@@ -64,7 +65,7 @@ LATEST = stronger_wins(EARLY, LATE) + stronger_wins(None, EARLY)
 EITHER = stronger_wins(False, True)
 WITH_STAFF = {"owner": Owner.PERSON}
 PAUSED = {"owner": Owner.PAUSED}
-ON_PHONE = PAUSED | {"owner_reason": "typed on the phone"}
+ON_PHONE = PAUSED | {"pause_cause": Cause.TYPED_ON_PHONE}
 SNOOZED = {"status": Status.SNOOZED}
 
 CHAT_RULES = {
@@ -74,10 +75,11 @@ CHAT_RULES = {
     "objects_until": LATEST,
     "owner": stronger_wins(Owner.AI, Owner.PAUSED) + stronger_wins(Owner.PAUSED, Owner.PERSON),
     "owner_epoch": [Example(2, 3, 9)],
-    "owner_reason": [
-        *owner_decides("one", "other"),
-        Example("the AI only assists", "typed on the phone", "typed on the phone", PAUSED, PAUSED),
+    "pause_cause": [
+        *owner_decides(Cause.TAKEN_OVER, Cause.SHOP_PAUSE),
+        Example(Cause.ASSISTED, Cause.TYPED_ON_PHONE, Cause.TYPED_ON_PHONE, PAUSED, PAUSED),
     ],
+    "pause_detail": owner_decides("one", "other"),
     "owner_since": owner_decides(EARLY, LATE),
     "ai_returns_at": [
         *owner_decides(LATE, EARLY),

@@ -282,7 +282,6 @@ def test_an_order_without_a_code_is_in_the_region_that_was_priced():
     [
         ("Jl. Braga 5", HOME, f", {HOME}"),
         ("Jl. Darmo 5, wonokromo, Surabaya", "Wonokromo, Kota Surabaya", ""),
-        ("Jl. Riau 5, Bandung", "Kabupaten Bandung / Kota Bandung", ""),
         ("Jl. Braga 5", "", ""),
     ],
 )

@@ -8,10 +8,6 @@ import pytest
 from commerce_agent.domain.services.payments.deposit_terms import DepositTerms
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
-from commerce_agent.infrastructure.persistence.catalogue.deposits import (
-    deposit_settings_row,
-    to_deposit_settings,
-)
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 from tests.support.commerce.entities import AT, a_draft, confirmed
@@ -83,22 +79,6 @@ def test_the_rest_is_due_by_the_ready_day_unless_days_are_set(
     order.receive(1_000, at=AT, term=DepositSettings(due_days=due_days).term)
 
     assert order.due_at == AT + timedelta(due_in)
-
-
-@pytest.mark.parametrize(("stored", "read"), [(7, None), (3, 3)])
-def test_the_default_days_that_an_earlier_release_stored_were_not_set(stored, read):
-    row = {"deposits": {"rule": {}, "min_total": 0, "due_days": stored}}
-
-    assert to_deposit_settings(row).due_days == read
-
-
-@pytest.mark.parametrize("days", [None, 7])
-def test_new_terms_are_stored_where_an_earlier_release_does_not_look(days):
-    settings = DepositSettings(round_to=1000, made_to_order_only=True, due_days=days)
-    row = deposit_settings_row(settings)
-
-    assert row["deposits"] == {"rule": {}, "min_total": 0, "due_days": 7}
-    assert to_deposit_settings(row) == settings
 
 
 def test_the_rest_follows_a_corrected_ready_day():

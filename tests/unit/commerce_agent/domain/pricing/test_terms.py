@@ -32,10 +32,10 @@ from commerce_agent.domain.value_objects.pricing import (
     Percent,
     TaxRule,
 )
-from commerce_agent.infrastructure.persistence.orders.pricing_rows import terms_row, to_terms
 from shared.kernel.ids import new_id
 from shared.kernel.json_codec import decode_json, encode_json
 from shared.kernel.money import Money
+from shared.persistence.mapping import from_stored, to_stored
 
 AT = datetime(2026, 3, 1, tzinfo=UTC)
 HOME = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Melati 5, Bandung")
@@ -121,7 +121,7 @@ def placed(basket, terms, rule, discount):
 
 
 def corrected(order, basket):
-    terms = to_terms(decode_json(encode_json(terms_row(order.terms))))
+    terms = from_stored(PriceTerms, decode_json(encode_json(to_stored(PriceTerms, order.terms))))
     wanted = [(each.id, replace(each, quantity=0)) for each in order.lines]
     wanted += [(None, a_line(*each)) for each in basket.items()]
     after = replace(order)

@@ -9,8 +9,6 @@ from typing import Any, Final, Protocol
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.ticket import PLATFORM
-from commerce_agent.domain.events.order_events import OrderCancelled
 from commerce_agent.domain.services.payments.held_money import after_held
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
@@ -153,15 +151,6 @@ class TimelineEntry:
     body: Mapping[str, Any]
     occurred_at: datetime
     caller_name: str | None = None
-
-    @property
-    def replacement_number(self) -> str | None:
-        """The order for which this event cancelled its own. Only the stored reason names it."""
-        if self.name != OrderCancelled.name or self.body["actor"] != PLATFORM:
-            return None
-        reason: str = self.body["reason"]
-        prefix = OrderCancelled.REPLACED_BY
-        return reason.removeprefix(prefix) if reason.startswith(prefix) else None
 
 
 class OrderOverviews(Protocol):

@@ -179,7 +179,7 @@ class BankLine(Aggregate):
 
     @property
     def is_private(self) -> bool:
-        # After a rollback, an older release explains a line without removing the mark.
+        # An undo may put the mark back on a line that has been explained since.
         return self.private_at is not None and not self.is_explained
 
     @property

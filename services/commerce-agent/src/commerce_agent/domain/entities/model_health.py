@@ -20,8 +20,9 @@ FAULTS_BY_CODE: Final = {
 }
 """The errors that every chat of a shop would meet. Others may be caused by one chat's content."""
 
-MODEL_TICKET: Final = "model "
-"""The start of the source key of a ticket about a failing model."""
+OUTAGE_TICKET: Final = "model_outage"
+FAILURE_TICKET: Final = "model_failing"
+"""The issues of tickets about a model: for one of those errors, and for any other."""
 
 _MIN_PROBE_DELAY: Final = timedelta(minutes=1)
 _MAX_PROBE_DELAY: Final = timedelta(minutes=4)

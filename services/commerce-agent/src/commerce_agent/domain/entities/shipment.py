@@ -87,6 +87,10 @@ class ShipmentProblem(StrEnum):
     RETURNING = "returning"
     LOST = "lost"
 
+    @property
+    def ticket_issue(self) -> str:
+        return f"shipment_{self}"
+
 
 ENDED_BOOKING_PROBLEMS: Final = (
     ShipmentProblem.NOT_BOOKED,

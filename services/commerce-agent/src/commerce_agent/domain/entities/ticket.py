@@ -153,6 +153,8 @@ class Ticket(Aggregate):
     watchers: tuple[UserId, ...] = ()
     checklist: tuple[ChecklistItem, ...] = ()
     source_key: str | None = None
+    issue: str | None = None
+    """Why the platform opened it: the code of its first `system_text`."""
     system_text: SystemText | None = None
     """What the platform wrote, for translation; ``None`` once somebody has reworded it."""
     first_reply: SlaClock | None = None
@@ -200,6 +202,7 @@ class Ticket(Aggregate):
             assignee=draft.assignee,
             checklist=draft.checklist,
             source_key=draft.source_key,
+            issue=draft.system_text.code if draft.system_text else None,
             system_text=draft.system_text,
         )
         fields = ticket._event_fields(opened_by, at)

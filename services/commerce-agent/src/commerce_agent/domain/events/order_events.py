@@ -1,7 +1,7 @@
 """Domain events of orders. Amounts are in minor units."""
 
 from datetime import datetime
-from typing import Any, ClassVar
+from typing import Any
 
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VariantId
 from shared.kernel.events import DomainEvent
@@ -192,8 +192,6 @@ class OrderExpired(OrderEvent):
 
 class OrderCancelled(OrderEvent):
     name = "order.cancelled"
-    REPLACED_BY: ClassVar[str] = "Replaced by "
-    """How the platform's ``reason`` begins if an order's number follows. Stored events have it."""
 
     actor: str
     reason: str

@@ -158,8 +158,7 @@ class Delivery:
         names = (district, city.partition(" ")[2]) if district else (city,)
         after_street = re.split(r"[\d,]", self.address.lower(), maxsplit=1)[-1]
         is_named = all(name.lower() in after_street for name in names)
-        is_one_region = " / " not in self.region  # release 0.4.0 listed all that were possible
-        region = self.region if is_one_region and not is_named else ""
+        region = "" if is_named else self.region
         postal_code = "" if self.postal_code in self.address else self.postal_code
         return ", ".join(filter(None, (self.address, region, postal_code)))
 

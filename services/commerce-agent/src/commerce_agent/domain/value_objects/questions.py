@@ -5,7 +5,7 @@ They are stored with the reply, so they hold ids and codes, and none of the cust
 
 import zlib
 from dataclasses import dataclass, field
-from typing import TypeAlias
+from typing import Literal, TypeAlias
 
 from commerce_agent.domain.value_objects.catalogue.units import Units
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -17,12 +17,13 @@ from commerce_agent.domain.value_objects.orders.selling import Recap
 class Question:
     """The question whether to place the order of this recap."""
 
+    kind: Literal["recap"] = "recap"
     order_id: OrderId
     recap: Recap
     unclear_answers: int = field(default=0, compare=False)
     """How often the customer was asked for a plain yes to this recap."""
     content: RecapContent | None = field(default=None, compare=False)
-    """``None`` if a release up to 0.5.0 asked."""
+    """``None`` for a recap from before 0.6.0, whose content was never stored."""
     has_refusal: bool = field(default=False, compare=False)
     """The recap says that the customer's way to pay or voucher cannot be used."""
 
@@ -31,6 +32,7 @@ class Question:
 class CancelQuestion:
     """The question whether to cancel this order or basket."""
 
+    kind: Literal["cancel"] = "cancel"
     order_id: OrderId
 
 
@@ -38,6 +40,7 @@ class CancelQuestion:
 class RegionQuestion:
     """The question in which of these regions an address is."""
 
+    kind: Literal["region"] = "region"
     codes: tuple[str, ...] = ()
     address_checksum: int = 0
     """So that an answer counts for no other address."""

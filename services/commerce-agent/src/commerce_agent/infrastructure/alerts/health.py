@@ -83,7 +83,7 @@ class _Delivery:
         )
 
     def finish(self, record: HealthLog, *, was_accepted: bool) -> None:
-        record.due[self.key] = self.at + self.report.repeat_seconds
+        record.postpone(self.key, self.report, until=self.at + self.report.repeat_seconds)
         if was_accepted:
             record.mark_notified(self.report)
 
@@ -169,7 +169,9 @@ class HealthAlerts:
             await tx.commit()
 
         if is_settled and not record.outages:
-            next_check = min([now + _ADVICE_CHECK_SECONDS, *record.due.values()])
+            next_check = min(
+                [now + _ADVICE_CHECK_SECONDS, *(due.at for due in record.due.values())]
+            )
             seen.rest_until = next_check if problems else float("inf")
         return deliveries
 
@@ -206,7 +208,7 @@ class HealthAlerts:
                 if route not in routes or delivery.key in record.due:
                     continue
                 if route is not _Route.WHATSAPP:
-                    record.due[delivery.key] = now + _RETRY_SECONDS
+                    record.postpone(delivery.key, report, until=now + _RETRY_SECONDS)
                     claimed.append(delivery)
                 elif await self.sender.pass_to_messenger(tx, member, delivery.notification):
                     delivery.finish(record, was_accepted=True)

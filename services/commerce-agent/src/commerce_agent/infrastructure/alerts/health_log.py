@@ -11,6 +11,7 @@ from commerce_agent.domain.value_objects.tenants.locale import Language
 from shared.health.problems import Problem, ProblemKind, Severity, Wording
 from shared.health.service_calls import OutsideService
 from shared.health.service_failures import ServiceFailure
+from shared.persistence.mapping import from_stored
 
 _HOUR: Final = 3600
 _DAY: Final = 24 * _HOUR
@@ -22,11 +23,6 @@ _REPEAT_SECONDS: Final = {
 }
 _QUIET_SECONDS: Final = 900
 """After an outage has ended, the wait before the same one is reported again."""
-_OUTAGE_KEYS: Final = (
-    Severity.OUTAGE.name,
-    f"{Severity.WARNING.name} {ProblemKind.SERVICE_FAILING}",
-)
-"""Of the shop, or of an outside service. Other warnings, as of the disk, come and go too often."""
 _PAST_OUTAGE: Final = {
     Language.ENGLISH: Wording(
         "Earlier: {title}",
@@ -55,6 +51,12 @@ class Report:
     url: str
     failing_service: OutsideService | None = None
 
+    @property
+    def is_outage(self) -> bool:
+        """Of the shop or an outside service. Other warnings come and go too often."""
+        is_warning = self.severity is Severity.WARNING
+        return self.severity is Severity.OUTAGE or (is_warning and bool(self.failing_service))
+
     @classmethod
     def of(cls, problem: Problem) -> Self:
         is_last = problem.kind is ProblemKind.SERVER_REPLACED
@@ -80,29 +82,41 @@ class Outage:
     is_told: bool
 
 
+@dataclass(slots=True, kw_only=True)
+class Due:
+    """The time before which an alert is not sent again."""
+
+    at: float
+    report_key: str
+    is_outage: bool
+
+
 @dataclass(slots=True)
 class HealthLog:
     """Times are Unix times."""
 
-    due: dict[str, float]
-    """The time before which an alert is not sent again, by its report's key and its target."""
+    due: dict[str, Due]
+    """By the key of an alert's report and its target."""
     outages: dict[str, Outage]
     """By problem: those that last, and for a day those that ended before anyone was told."""
 
     @classmethod
-    def from_columns(cls, health_alerts: dict[str, float], outages: dict[str, Any]) -> Self:
-        return cls(dict(health_alerts), {key: Outage(**each) for key, each in outages.items()})
+    def from_columns(cls, health_alerts: object, outages: object) -> Self:
+        return from_stored(cls, {"due": health_alerts, "outages": outages})
 
     def to_columns(self) -> dict[str, Any]:
-        outages = {key: asdict(outage) for key, outage in self.outages.items()}
-        return {"health_alerts": self.due, "outages": outages}
+        stored = asdict(self)
+        return {"health_alerts": stored["due"], "outages": stored["outages"]}
+
+    def postpone(self, key: str, report: Report, *, until: float) -> None:
+        self.due[key] = Due(at=until, report_key=report.key, is_outage=report.is_outage)
 
     def end_all_but(self, current: Collection[str], now: float) -> None:
         """Note that the other problems have ended, and drop what is no longer needed."""
-        self.due = {key: at for key, at in self.due.items() if at > now}
-        for key, at in self.due.items():
-            if key.startswith(_OUTAGE_KEYS) and _without_target(key) not in current:
-                self.due[key] = min(at, now + _QUIET_SECONDS)
+        self.due = {key: due for key, due in self.due.items() if due.at > now}
+        for due in self.due.values():
+            if due.is_outage and due.report_key not in current:
+                due.at = min(due.at, now + _QUIET_SECONDS)
 
         for key in self.outages.keys() - current:
             outage = self.outages[key]
@@ -115,7 +129,7 @@ class HealthLog:
             known.until = None
             return
 
-        was_just_reported = report.key in map(_without_target, self.due)
+        was_just_reported = any(due.report_key == report.key for due in self.due.values())
         self.outages[report.key] = Outage(
             alert_kind=report.kind.value,
             titles={language.value: each.title for language, each in report.wordings.items()},
@@ -149,10 +163,6 @@ class HealthLog:
 
 def key_of(problem: Problem) -> str:
     return f"{problem.kind.severity.name} {problem.kind} {problem.name}"
-
-
-def _without_target(key: str) -> str:
-    return key.rpartition(" ")[0]
 
 
 def _past_wording(outage: Outage, until: float, language: Language, zone: ZoneInfo) -> Wording:

@@ -15,7 +15,7 @@ from sqlalchemy.exc import DBAPIError
 
 from commerce_agent.application.tasks import removal_task
 from commerce_agent.infrastructure.persistence.bank_lines.tables import ERASE_TEXT
-from commerce_agent.infrastructure.persistence.turns.step_outcomes import IS_EMPTY_SEARCH
+from commerce_agent.infrastructure.persistence.tables import IS_EMPTY_SEARCH
 from shared.config.settings import RetentionSettings
 from shared.kernel.ids import TenantId
 from shared.persistence.database import (
@@ -71,8 +71,7 @@ _JOURNALS: Final = Removal(
             WHERE tenant_id = :tenant AND turn_id = ANY(:ids) AND {_IS_KEPT_STEP} IS NOT TRUE
         ), reduced AS (
             UPDATE turn_steps
-            SET result = CASE kind WHEN 'tool' THEN '{{"products":[]}}' END,
-                passages = NULL,
+            SET result = NULL,
                 body = jsonb_strip_nulls(CASE kind
                     WHEN 'read' THEN jsonb_build_object('message_id', body -> 'message_id')
                     WHEN 'model' THEN jsonb_build_object(

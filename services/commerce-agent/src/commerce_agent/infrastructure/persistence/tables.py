@@ -102,7 +102,8 @@ conversations = entity_table(
     Column("address", Text, nullable=False),
     Column("owner", Text, nullable=False, server_default="ai"),
     Column("owner_epoch", BigInteger, nullable=False, server_default="1"),
-    Column("owner_reason", Text),
+    Column("pause_cause", Text),
+    Column("pause_detail", Text, nullable=False, server_default=""),
     Column("is_assisted", Boolean, nullable=False, server_default=text("false")),
     Column("lease_owner", UUID),
     timestamp_column("lease_until"),
@@ -331,12 +332,17 @@ turn_steps = tenant_table(
     Column("result", Text),
     Column("lease_epoch", BigInteger, nullable=False),
     Column("milliseconds", Integer),
-    Column("passages", JSONB),
     timestamp_column("created_at", now=True),
     belongs_to("turns", "turn_id"),
     CheckConstraint("kind in ('read', 'model', 'tool', 'check', 'discard')", name="kind"),
 )
 """The journal of a turn. (turn, step, call) is the idempotency key of a tool's effect."""
+
+IS_EMPTY_SEARCH = """
+    (name = 'search_products' AND (body #> '{details,not_found}' IS NOT NULL
+        OR body ->> 'action' = 'search_products' AND body ->> 'outcome' = 'nothing'))
+"""
+"""The condition on a tool's row of ``turn_steps`` that a query, or a list's line, found nothing."""
 
 
 def _search_vector(config: str, source: str, weight: str) -> str:

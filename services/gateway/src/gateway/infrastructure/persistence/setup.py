@@ -12,12 +12,12 @@ from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.delivery.routes import chosen_charge
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
-from commerce_agent.infrastructure.persistence.delivery import to_delivery_rules
 from commerce_agent.infrastructure.persistence.tenants.repository import (
     insert_tenant,
     require_private_backups,
     to_selling,
 )
+from commerce_agent.infrastructure.persistence.tenants.settings import to_delivery_rules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.work.chats import IS_SHOP_ASSISTED
 from gateway.application.ports.setup import DemoParts, SetupProgress

@@ -263,7 +263,7 @@ class ModelResponseStep:
     subject: str = ""
     """A digest of what a verdict is about, by which a resumed turn finds it."""
     passages: tuple[PromptPassage, ...] = field(default=(), compare=False)
-    """Its likely sources in the prompt. Stored for the trace; a resumed turn does not read them."""
+    """Its likely sources in the prompt. Only the trace reads them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

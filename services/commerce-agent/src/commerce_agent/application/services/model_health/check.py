@@ -138,7 +138,7 @@ async def _describe(
 
 
 async def _has_waiting_work(uow: UnitOfWork) -> bool:
-    """Check for what an older release, or an interrupted check, has left."""
+    """Check for what an interrupted check has left."""
     return bool(await uow.model_health.waiting_chats() or await uow.model_health.unsolved_tickets())
 
 

@@ -15,7 +15,11 @@ from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.conversations.ownership import HandOver
-from commerce_agent.domain.entities.model_health import FAULTS_BY_CODE, MODEL_TICKET
+from commerce_agent.domain.entities.model_health import (
+    FAILURE_TICKET,
+    FAULTS_BY_CODE,
+    OUTAGE_TICKET,
+)
 from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
@@ -38,7 +42,7 @@ async def leave_to_staff(
     if fault is None:
         handover = HandOver(reason=error.cause, summary=error.detail)
         await hand_over_to_staff(uow, conversation, handover)
-        await open_model_ticket(uow, "model_failing", error, occasion=str(now.date()))
+        await open_model_ticket(uow, FAILURE_TICKET, error, occasion=str(now.date()))
         return
 
     conversation.pause_for_model(cause=error.cause, at=now)
@@ -78,7 +82,7 @@ async def record_outage(uow: UnitOfWork, fault: ModelFault, error: AgentMisconfi
         return
 
     occasion = str(health.failing_since)
-    await open_model_ticket(uow, "model_outage", error, occasion=occasion, reopens=is_new)
+    await open_model_ticket(uow, OUTAGE_TICKET, error, occasion=occasion, reopens=is_new)
 
 
 async def open_model_ticket(
@@ -92,7 +96,7 @@ async def open_model_ticket(
     draft = TicketDraft.of_system(
         SystemText(text, {"model": model, "detail": f"{error.detail}\nCode: {error.cause}"}),
         priority=TicketPriority.URGENT,
-        source_key=f"{MODEL_TICKET}{name} {error.cause} {occasion}",
+        source_key=f"model {name} {error.cause} {occasion}",
     )
     ticket = await open_ticket(uow, draft, opened_by=PLATFORM)
     if reopens and ticket.status is TicketStatus.RESOLVED:

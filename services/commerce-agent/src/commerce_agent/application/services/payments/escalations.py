@@ -108,7 +108,7 @@ async def may_keep(uow: UnitOfWork, order: Order, payment: Payment) -> bool:
     if not is_staff_request() or order.is_walk_in:
         return False
     own = await uow.tickets.unsolved_of_order(payment.order_id)
-    if any(each.links.payment_id == payment.id and issue_of(each) in _UNAPPLIED for each in own):
+    if any(each.links.payment_id == payment.id and each.issue in _UNAPPLIED for each in own):
         return False
     moved = await uow.tickets.find_by_source(_source_key(payment, PaymentIssue.UNAPPLIED))
     return moved is None or not moved.status.is_unsolved
@@ -156,20 +156,10 @@ async def _resolve_issues(
     if PaymentIssue.UNAPPLIED in settled:  # it may be on an order that the money had moved to
         await resolve_ticket(uow, payment, PaymentIssue.UNAPPLIED, at=at)
     for ticket in await uow.tickets.unsolved_of_order(payment.order_id):
-        is_settled = ticket.links.payment_id == payment.id and issue_of(ticket) in settled
+        is_settled = ticket.links.payment_id == payment.id and ticket.issue in settled
         if is_settled and ticket.status.is_unsolved:
             tenant = await uow.tenants.get(ticket.tenant_id)
             ticket.move(TicketStatus.RESOLVED, actor=OPENED_BY, sla=tenant.sla, at=at)
-
-
-def issue_of(ticket: Ticket) -> PaymentIssue | None:
-    """Return the payment issue that a ticket was opened for, which its source key ends with."""
-    key = ticket.source_key or ""
-    if ticket.opened_by != OPENED_BY or ticket.links.payment_id is None:
-        return None
-    if key.startswith("payment account "):
-        return PaymentIssue.PROVIDER_REFUSES
-    return next((each for each in PaymentIssue if key.endswith(f" {each}")), None)
 
 
 async def _resolve(uow: UnitOfWork, source_key: str, at: datetime) -> None:

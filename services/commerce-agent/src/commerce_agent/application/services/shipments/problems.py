@@ -33,7 +33,7 @@ async def report(
     if links.order_id:
         values |= {"number": order.number or "", "booking": str(shipment.id)}
     draft = TicketDraft.of_system(
-        SystemText(f"shipment_{problem}", values),
+        SystemText(problem.ticket_issue, values),
         priority=TicketPriority.HIGH,
         links=links,
         source_key=key,
@@ -61,7 +61,7 @@ async def report_end(
 async def resolve(uow: UnitOfWork, order: Order, *problems: ShipmentProblem) -> None:
     """Resolve the order's tickets about these problems."""
     for ticket in await uow.tickets.unsolved_of_order(order.id):
-        if ticket.opened_by == OPENED_BY and (ticket.source_key or "").endswith(problems):
+        if any(ticket.issue == problem.ticket_issue for problem in problems):
             await _move(uow, ticket, TicketStatus.RESOLVED)
 
 

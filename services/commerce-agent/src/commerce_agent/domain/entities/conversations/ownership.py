@@ -53,8 +53,9 @@ class Ownership(InboxEntry, TurnState):
     owner: Owner = Owner.AI
     owner_epoch: int = 1
     """Incremented on each owner change. A reply drafted under an older epoch is never sent."""
-    owner_reason: str | None = None
-    """A sentence for people. Rules use `pause_cause`."""
+    pause_cause: PauseCause | None = None
+    pause_detail: str = ""
+    """Who took it over, or why the AI handed it over."""
     owner_since: datetime | None = None
     ai_returns_at: datetime | None = None
     """The time at which the AI takes over again unless staff write more."""
@@ -63,8 +64,8 @@ class Ownership(InboxEntry, TurnState):
     handover: HandOver | None = None
 
     @property
-    def pause_cause(self) -> PauseCause | None:
-        return PauseCause.of(self.owner_reason)
+    def owner_reason(self) -> str | None:
+        return self.pause_cause and self.pause_cause.sentence(self.pause_detail)
 
     @property
     def is_hand_over_unanswered(self) -> bool:
@@ -95,7 +96,7 @@ class Ownership(InboxEntry, TurnState):
         self.trouble = None
         if self.owner is Owner.PERSON:
             return
-        self._set_owner(Owner.PERSON, PauseCause.TAKEN_OVER.sentence(actor), at)
+        self._set_owner(Owner.PERSON, PauseCause.TAKEN_OVER, at, actor)
         self._record(
             ConversationTakenOver(
                 **self._event_fields(at), actor=actor, owner_epoch=self.owner_epoch
@@ -104,7 +105,7 @@ class Ownership(InboxEntry, TurnState):
 
     def hand_over(self, handover: HandOver, *, at: datetime) -> None:
         """Hand the conversation over to staff. The reason is stored until the next hand-over."""
-        self._set_owner(Owner.PERSON, PauseCause.HANDED_OVER.sentence(handover.reason), at)
+        self._set_owner(Owner.PERSON, PauseCause.HANDED_OVER, at, handover.reason)
         self.move(ConversationStatus.OPEN, actor=PLATFORM, at=at)
         self.waiting_since = self.waiting_since or at
         self.handover = handover
@@ -127,13 +128,13 @@ class Ownership(InboxEntry, TurnState):
         if self.waits_for_mode and not whole_shop:
             self.owner_since = at  # so that the pause ends if the text proves to be automatic
         if self.pause_cause in (*_OF_WHOLE_SHOP, PauseCause.ASSISTED) and not whole_shop:
-            self.owner_reason = PauseCause.TYPED_ON_PHONE.sentence()
+            self.pause_cause = PauseCause.TYPED_ON_PHONE
         if self.pause_cause is not PauseCause.MODEL_OUTAGE:
             self.trouble = None
         if self.owner is not Owner.AI:
             return
         cause = PauseCause.SHOP_PAUSE if whole_shop else PauseCause.TYPED_ON_PHONE
-        self._set_owner(Owner.PAUSED, cause.sentence(), at)
+        self._set_owner(Owner.PAUSED, cause, at)
         self._record(
             ConversationPaused(
                 **self._event_fields(at), owner_epoch=self.owner_epoch, whole_shop=whole_shop
@@ -145,13 +146,13 @@ class Ownership(InboxEntry, TurnState):
 
         A hand-over comes first, because programs call staff on that event.
         """
-        self._set_owner(Owner.PERSON, PauseCause.HANDED_OVER.sentence(cause), at)
+        self._set_owner(Owner.PERSON, PauseCause.HANDED_OVER, at, cause)
         self._record(
             ConversationHandedOver(
                 **self._event_fields(at), reason=cause, owner_epoch=self.owner_epoch, is_outage=True
             )
         )
-        self._set_owner(Owner.PAUSED, PauseCause.MODEL_OUTAGE.sentence(), at)
+        self._set_owner(Owner.PAUSED, PauseCause.MODEL_OUTAGE, at)
         self.move(ConversationStatus.OPEN, actor=PLATFORM, at=at)
         self.waiting_since = self.waiting_since or at
         self._record(
@@ -205,16 +206,19 @@ class Ownership(InboxEntry, TurnState):
     def _pause_for_mode(self, at: datetime) -> None:
         if self.waits_for_mode:
             return
-        self._set_owner(Owner.PAUSED, PauseCause.ASSISTED.sentence(), at)
+        self._set_owner(Owner.PAUSED, PauseCause.ASSISTED, at)
         self.ai_returns_at = None
         self.end_incident()
         self._record(ConversationAssisted(**self._event_fields(at), owner_epoch=self.owner_epoch))
 
-    def _set_owner(self, owner: Owner, reason: str | None, at: datetime) -> None:
+    def _set_owner(
+        self, owner: Owner, cause: PauseCause | None, at: datetime, detail: str = ""
+    ) -> None:
         self.owner = owner
         self.owner_since = at
         self.owner_epoch += 1
-        self.owner_reason = reason
+        self.pause_cause = cause
+        self.pause_detail = detail
 
     def _absorb_ownership(self, gone: Ownership, *, owner_epoch: int) -> None:
         """Take the stronger owner. It reads ``attended_at``, so call it before that is merged."""
@@ -232,7 +236,8 @@ class Ownership(InboxEntry, TurnState):
 
         self.owner = stronger.owner
         self.owner_epoch = owner_epoch
-        self.owner_reason = stronger.owner_reason
+        self.pause_cause = stronger.pause_cause
+        self.pause_detail = stronger.pause_detail
         self.owner_since = owner_since
         self.ai_returns_at = returns_at
         self.is_assisted |= gone.is_assisted

@@ -607,10 +607,7 @@ def _delivery_lines(order: Order, language: str) -> Iterator[str]:
 def _address(delivery: Delivery) -> str:
     """Add the region that was priced, unless the address has its whole name."""
     is_named = delivery.region.casefold() in delivery.address.casefold()
-    is_one_region = " / " not in delivery.region  # release 0.4.0 listed all that were possible
-    if is_named or not is_one_region:
-        return delivery.address
-    return f"{delivery.address} ({delivery.region})"
+    return delivery.address if is_named else f"{delivery.address} ({delivery.region})"
 
 
 def _courier(order: Order) -> str:

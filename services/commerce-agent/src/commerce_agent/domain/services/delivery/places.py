@@ -76,7 +76,7 @@ def places_of(delivery: Delivery) -> tuple[Place, ...]:
     if delivery.needs_region:
         return ()
     places = find_places(delivery.address)
-    # Release 0.4.0 stores only the name of the region that it priced.
+    # An order from 0.4.0 has only the name of the region that was priced.
     if priced := official_regions().get(delivery.region.lower()):
         return tuple(each for each in places if priced.contains(each.region)) or (Place(priced),)
     return places

@@ -20,13 +20,8 @@ from shared.kernel.money import Money, Price
 
 Snapshot: TypeAlias = dict[str, dict[str, Any]]
 """The fields of a product and of each variant as JSON values, by their id."""
-_UNUSED: Final[dict[str, Any]] = {
-    "options": [],
-    "unit_name": "",
-    "pack": None,
-    "not_counted": False,
-}
-"""Left out of the record of what was created, which release 0.5.0 can then read."""
+_EXPIRING: Final = ("sale", "sold_out_until")
+"""These end by themselves, which must not count as an edit of what was created."""
 
 
 class SkipReason(StrEnum):
@@ -63,13 +58,7 @@ class ProductChange:
         change = cls(product.id, product.name)
         for key, now in snapshot(product).items():
             if key not in earlier:
-                # these end by themselves, which must not count as an edit of what was created
-                change.after[key] = {
-                    name: value
-                    for name, value in now.items()
-                    if name not in ("sale", "sold_out_until")
-                    and (name, value) not in _UNUSED.items()
-                }
+                change.after[key] = {name: now[name] for name in now if name not in _EXPIRING}
             elif names := [name for name in now if now[name] != earlier[key][name]]:
                 change.before[key] = {name: earlier[key][name] for name in names}
                 change.after[key] = {name: now[name] for name in names}
@@ -130,10 +119,7 @@ def _fields(variant: Variant) -> dict[str, Any]:
 
 
 def _group_fields(group: OptionGroup) -> dict[str, Any]:
-    fields = asdict(group) | {"choices": list(map(asdict, group.choices))}
-    if not group.by_count:
-        del fields["by_count"]  # release 0.6.0 fails on it
-    return fields
+    return asdict(group) | {"choices": list(map(asdict, group.choices))}
 
 
 def _option_group(stored: dict[str, Any]) -> OptionGroup:
@@ -198,8 +184,7 @@ class Reversal:
         """Check what the import created. Goods that were received for it count as an edit."""
         after = self.change.after[key]
         has_more = self._now[key].get("on_hand", 0) > after.get("on_hand", 0)
-        has_new_field = any(self._now[key].get(name) for name in _UNUSED.keys() - after.keys())
-        return has_more or has_new_field or any(self._is_field_edited(key, name) for name in after)
+        return has_more or any(self._is_field_edited(key, name) for name in after)
 
     def _is_field_edited(self, key: str, name: str) -> bool:
         if name == "on_hand":  # sales and deliveries move it too

@@ -1,9 +1,7 @@
 """Reading and writing the rows of steps."""
 
-from functools import cache
 from typing import Any
 
-from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, FromClause, RowMapping, any_, func, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -14,19 +12,15 @@ from commerce_agent.infrastructure.persistence.activity.tables import (
     activity_subjects,
 )
 from shared.kernel.ids import TenantId
+from shared.persistence.mapping import from_stored, to_stored
 
 _DONE = activities.alias("done")
 _UNDONE = activities.alias("undone")
 _TAP_COLUMNS = ("id", "actor", "actor_id", "created_at", "batch_id")
 
 
-@cache
-def _codec(kind: str) -> TypeAdapter[Step]:
-    return TypeAdapter(Step.KINDS[kind])
-
-
 def step_data(step: Step) -> Any:
-    return _codec(step.kind).dump_python(step, mode="json", exclude_defaults=True)
+    return to_stored(type(step), step)
 
 
 def names_subject(subject_id: object) -> ColumnElement[bool]:
@@ -52,7 +46,7 @@ async def read_steps(
     return [
         StoredStep(
             id=row[steps.c.id],
-            step=_codec(row[steps.c.kind]).validate_python(row[steps.c.data]),
+            step=from_stored(Step.KINDS[row[steps.c.kind]], row[steps.c.data]),
             done=to_tap(row, _DONE) if row[_DONE.c.id] else None,
             undone=to_tap(row, _UNDONE) if row[_UNDONE.c.id] else None,
         )

@@ -42,7 +42,6 @@ from commerce_agent.infrastructure.persistence.alerts.recipients import Recipien
 from commerce_agent.infrastructure.persistence.alerts.tables import alert_senders
 from commerce_agent.infrastructure.persistence.alerts.work import dispatch_work_alerts
 from commerce_agent.infrastructure.persistence.bank_feeds.store import SqlBankFeedStore
-from commerce_agent.infrastructure.persistence.conversations.pause_causes import has_pause_cause_sql
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.work.kinds.money import PROOFS
 from shared.alerts import MAX_ALERT_AGE
@@ -93,8 +92,8 @@ _NEW_EVENTS: Final = text(
            c.id AS conversation_id, c.assignee, c.attention, c.is_assisted,
            CASE e.name
                WHEN 'conversation.paused' THEN
-                   {has_pause_cause_sql("c", PauseCause.SHOP_PAUSE)} AND c.waiting_since IS NOT NULL
-               ELSE c.owner <> 'ai' AND NOT {has_pause_cause_sql("c", PauseCause.MODEL_OUTAGE)}
+                   c.pause_cause = '{PauseCause.SHOP_PAUSE}' AND c.waiting_since IS NOT NULL
+               ELSE c.owner <> 'ai' AND c.pause_cause IS DISTINCT FROM '{PauseCause.MODEL_OUTAGE}'
                    AND c.owner_since < e.occurred_at AND c.waiting_since = e.occurred_at
            END AS starts_wait
     FROM e

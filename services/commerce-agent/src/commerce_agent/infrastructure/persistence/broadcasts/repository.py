@@ -1,7 +1,5 @@
 """SQL storage for broadcasts."""
 
-from dataclasses import asdict
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import RowMapping, exists, select, tuple_
@@ -23,6 +21,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 )
 from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcasts
 from shared.kernel.ids import TenantId
+from shared.persistence.mapping import from_stored
 
 _DRAFT_COLUMNS = (
     "name", "channel_id", "text", "photo_product_id", "template_id", "template_values",
@@ -32,7 +31,6 @@ _PLAIN_COLUMNS = (
     "created_by", "created_at", "waits_until", "starts_at", "started_at", "running_since",
     "ended_at", "next_at",
 )  # fmt: skip
-_ID_FILTERS = ("label_ids", "product_ids")
 
 
 class SqlBroadcastRepository(OneRowRepository[Broadcast]):
@@ -59,11 +57,10 @@ class SqlBroadcastRepository(OneRowRepository[Broadcast]):
 
 
 def _to_row(broadcast: Broadcast) -> Row:
-    audience = asdict(broadcast.draft.audience)
     return {
         **{name: getattr(broadcast.draft, name) for name in _DRAFT_COLUMNS},
         **{name: getattr(broadcast, name) for name in _PLAIN_COLUMNS},
-        "audience": audience | {name: [*map(str, audience[name])] for name in _ID_FILTERS},
+        "audience": broadcast.draft.audience,
         "status": broadcast.status.value,
         "pause_reason": broadcast.pause_reason and broadcast.pause_reason.value,
         "wait_reason": broadcast.wait_reason and broadcast.wait_reason.value,
@@ -71,14 +68,11 @@ def _to_row(broadcast: Broadcast) -> Row:
 
 
 def to_broadcast(row: RowMapping) -> Broadcast:
-    audience: dict[str, Any] = row["audience"]
-    audience |= {name: tuple(map(UUID, audience.get(name, ()))) for name in _ID_FILTERS}
+    audience = from_stored(Audience, row["audience"])
     return Broadcast(
         id=row["id"],
         tenant_id=row["tenant_id"],
-        draft=BroadcastDraft(
-            audience=Audience(**audience), **{name: row[name] for name in _DRAFT_COLUMNS}
-        ),
+        draft=BroadcastDraft(audience=audience, **{name: row[name] for name in _DRAFT_COLUMNS}),
         status=BroadcastStatus(row["status"]),
         pause_reason=row["pause_reason"] and PauseReason(row["pause_reason"]),
         wait_reason=row["wait_reason"] and WaitReason(row["wait_reason"]),

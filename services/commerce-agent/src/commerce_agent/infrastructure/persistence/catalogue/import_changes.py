@@ -69,7 +69,7 @@ _COUNTED = text("""
       AND c.after -> CAST(v.id AS text) ? 'on_hand'
       AND EXISTS (
         SELECT FROM stock_movements m WHERE m.tenant_id = :tenant AND m.variant_id = v.id
-          AND m.kind = 'counted' AND m.receipt_id IS NULL AND m.created_at > c.created_at)
+          AND m.kind = 'counted' AND m.created_at > c.created_at)
 """)
 _TAKE = text("""
     WITH taken AS (

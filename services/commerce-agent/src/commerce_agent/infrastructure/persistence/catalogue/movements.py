@@ -23,7 +23,6 @@ from shared.kernel.ids import TenantId, new_id
 
 SETS_COUNT: Final = (
     MOVEMENT.kind.in_([MovementKind.COUNTED, MovementKind.IMPORTED])
-    & MOVEMENT.receipt_id.is_(None)
     & MOVEMENT.corrected_for.is_(None)
     & MOVEMENT.undoes.is_(None)
 )
@@ -61,14 +60,10 @@ async def record_stock_adjustments(
     added: Mapping[VariantId, Exact],
     cause: StockCause = StockCause(),  # noqa: B008 - immutable
 ) -> dict[VariantId, UUID]:
-    """Record changes to the quantity on hand that no order made, and return the movements' ids.
-
-    A sale elsewhere is stored as a count with a receipt id, which release 0.3.0 can read.
-    """
+    """Record changes to the quantity on hand that no order made, and return the movements' ids."""
     costs = {variant_id: cost.amount for variant_id, cost in cause.costs.items()}
-    kind = MovementKind.COUNTED if cause.kind is MovementKind.SOLD_ELSEWHERE else cause.kind
     rows: list[dict[str, Any]] = [
-        movement_row(tenant_id, variant_id, kind, number)
+        movement_row(tenant_id, variant_id, cause.kind, number)
         | {"note": cause.note, "receipt_id": cause.receipt_id}
         | {"is_stocktake": cause.reason is CountReason.STOCKTAKE}
         | {"is_shelf_count": variant_id in cause.shelf_counts}

@@ -14,16 +14,16 @@ from commerce_agent.application.queries.page import Page, Paging
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.domain.entities.catalogue.errors import ProductNotFound
 from commerce_agent.domain.services.imports.updates import UNTIL_OFFERED
+from commerce_agent.domain.value_objects.catalogue.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.options import OptionGroup
+from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
-from commerce_agent.infrastructure.persistence.catalogue.deposits import to_deposit
-from commerce_agent.infrastructure.persistence.catalogue.options import to_option_groups
 from commerce_agent.infrastructure.persistence.catalogue.repository import PRODUCT_COLUMNS
 from commerce_agent.infrastructure.persistence.catalogue.sales import select_variants, to_sale
 from commerce_agent.infrastructure.persistence.catalogue.sellable import SELLABLE
 from commerce_agent.infrastructure.persistence.catalogue.values import (
     pack_unit_sql,
-    to_axes,
     to_pack,
     to_pack_unit,
     to_quantity_prices,
@@ -33,7 +33,7 @@ from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.exact import exact
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Price
-from shared.persistence.mapping import from_row
+from shared.persistence.mapping import from_row, from_stored
 from shared.persistence.unit_of_work import Transaction
 
 
@@ -157,9 +157,9 @@ def to_product_row(row: Mapping[Any, Any], sold_as: Sequence[VariantRow]) -> Pro
         row,
         images=tuple(row["images"]),
         variants=tuple(sold_as),
-        option_groups=to_option_groups(row["option_groups"]),
-        deposit=to_deposit(row["deposit"]),
-        axes=to_axes(row["axes"]),
+        option_groups=from_stored(tuple[OptionGroup, ...], row["option_groups"]),
+        deposit=DepositRule(**row["deposit"]) if row["deposit"] else None,
+        axes=from_stored(tuple[Axis, ...], row["axes"]),
     )
 
 

@@ -21,8 +21,11 @@ from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.events.product_events import ProductDeleted
 from commerce_agent.domain.services.catalogue.variant_steps import variant_steps
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
+from commerce_agent.domain.value_objects.catalogue.axes import Axis
+from commerce_agent.domain.value_objects.catalogue.options import OptionGroup
 from commerce_agent.domain.value_objects.catalogue.prices import PricesAt
 from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, StockCause, StockMode
+from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import (
     insert_many,
@@ -40,7 +43,6 @@ from commerce_agent.infrastructure.persistence.catalogue.cost_changes import (
     record_cost_changes,
 )
 from commerce_agent.infrastructure.persistence.catalogue.deletion import delete_unused, lock_ordered
-from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
 from commerce_agent.infrastructure.persistence.catalogue.earlier_prices import (
     read_earlier_prices,
     record_earlier_prices,
@@ -50,10 +52,6 @@ from commerce_agent.infrastructure.persistence.catalogue.low_stock import low_st
 from commerce_agent.infrastructure.persistence.catalogue.movements import (
     record_stock_adjustments,
 )
-from commerce_agent.infrastructure.persistence.catalogue.options import (
-    option_rows,
-    to_option_groups,
-)
 from commerce_agent.infrastructure.persistence.catalogue.sales import (
     sale_columns,
     select_variants,
@@ -61,9 +59,7 @@ from commerce_agent.infrastructure.persistence.catalogue.sales import (
     write_sales,
 )
 from commerce_agent.infrastructure.persistence.catalogue.values import (
-    axis_rows,
     quantity_price_rows,
-    to_axes,
     to_pack,
     to_quantity_prices,
     to_unit,
@@ -74,7 +70,7 @@ from shared.kernel.events import DomainEvent
 from shared.kernel.exact import Exact, Tally
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Price
-from shared.persistence.mapping import from_row, to_row
+from shared.persistence.mapping import from_row, from_stored, to_row
 
 PRODUCT_COLUMNS = [
     column for column in products.c if column.name not in ("search", "variant_words")
@@ -452,9 +448,9 @@ def _to_row(product: Product) -> Row:
         products,
         but=("search", "has_photo", "created_at", "updated_at"),
         images=list(product.images),
-        option_groups=option_rows(product.option_groups),
-        deposit=deposit_row(product.deposit),
-        axes=axis_rows(product.axes),
+        option_groups=product.option_groups,
+        deposit=product.deposit or {},
+        axes=product.axes,
         variants=product.variants,
         variant_words=_variant_words(product),
     )
@@ -476,9 +472,9 @@ def _to_product(row: Mapping[Any, Any], variant_rows: Sequence[Mapping[Any, Any]
         row,
         images=tuple(row["images"]),
         variants=tuple(_to_variant(variant) for variant in variant_rows),
-        option_groups=to_option_groups(row["option_groups"]),
-        deposit=to_deposit(row["deposit"]),
-        axes=to_axes(row["axes"]),
+        option_groups=from_stored(tuple[OptionGroup, ...], row["option_groups"]),
+        deposit=DepositRule(**row["deposit"]) if row["deposit"] else None,
+        axes=from_stored(tuple[Axis, ...], row["axes"]),
     )
 
 

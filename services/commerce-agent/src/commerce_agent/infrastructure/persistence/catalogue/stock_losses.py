@@ -43,7 +43,6 @@ IS_UNDONE: Final = exists().where(
 """Whether a movement that no order made was undone."""
 _IS_COUNT: Final = (
     (MOVEMENT.kind == MovementKind.COUNTED)
-    & MOVEMENT.receipt_id.is_(None)
     & MOVEMENT.explains.is_(None)
     & MOVEMENT.undoes.is_(None)
     & ~IS_UNDONE

@@ -129,7 +129,7 @@ class SqlStockQueries(SqlQueries):
             lambda row: from_row(
                 StockMovement,
                 row,
-                kind=_kind(row),
+                kind=MovementKind(row["kind"]),
                 order_id=row["for_order"],
                 is_undo=row["undoes"] is not None,
                 unit=to_unit(row),
@@ -168,11 +168,6 @@ class SqlStockQueries(SqlQueries):
             for row in rows.mappings()
             if row["units"]
         ]
-
-
-def _kind(row: Mapping[Any, Any]) -> MovementKind:
-    is_sale = row["kind"] == MovementKind.COUNTED and row["receipt_id"] is not None
-    return MovementKind.SOLD_ELSEWHERE if is_sale else MovementKind(row["kind"])
 
 
 def _cost(row: Mapping[Any, Any]) -> Price | None:

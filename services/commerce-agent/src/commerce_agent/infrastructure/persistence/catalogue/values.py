@@ -1,10 +1,8 @@
-"""The stored form of a product's axes, and of a variant's quantity prices, unit and pack."""
+"""The stored form of a variant's quantity prices, unit and pack."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import asdict
 from typing import Any, Final
 
-from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice
 from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Pack, Unit
 from shared.kernel.exact import Exact, exact
@@ -12,16 +10,6 @@ from shared.kernel.money import Price
 
 UNIT_COLUMNS: Final = ("unit", "steps_per_unit", "order_steps")
 """The columns that `to_unit` reads."""
-
-
-def axis_rows(axes: Iterable[Axis]) -> list[dict[str, Any]]:
-    return [asdict(each) for each in axes]
-
-
-def to_axes(rows: Iterable[Mapping[str, Any]]) -> tuple[Axis, ...]:
-    return tuple(
-        Axis(name=row["name"], values=tuple(row["values"]), images=row["images"]) for row in rows
-    )
 
 
 def quantity_price_rows(steps: Iterable[QuantityPrice]) -> list[dict[str, Exact]]:

@@ -19,7 +19,6 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import ContactIsPrivate
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from commerce_agent.infrastructure.persistence.conversations import send_status_sql as status_sql
-from commerce_agent.infrastructure.persistence.turns.questions import question_to_json
 from shared.channels.capabilities import capabilities_of
 from shared.channels.choices import Choices
 from shared.channels.events import StatusEvent
@@ -27,6 +26,7 @@ from shared.kernel.audit_actor import current_actor
 from shared.kernel.ids import ChannelId, ConversationId, SendId, new_id
 from shared.kernel.tasks import Queue, Task
 from shared.persistence.driver.prepared import Prepared
+from shared.persistence.mapping import to_stored
 from shared.persistence.tables import channels, sends
 from shared.persistence.unit_of_work import Transaction
 
@@ -377,7 +377,8 @@ def send_task(
 def _question_json(part: MessagePart) -> dict[str, Any] | None:
     if part.question is None:
         return None
-    return question_to_json(part.question) | {"is_last": part.is_last_question}
+    stored: dict[str, Any] = to_stored(type(part.question), part.question, with_defaults=True)
+    return stored | {"is_last": part.is_last_question}
 
 
 def _is_known_as(native_id: str) -> ColumnElement[bool]:

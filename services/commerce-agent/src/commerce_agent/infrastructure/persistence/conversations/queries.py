@@ -7,6 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import TextualSelect, select, text
 
+from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.queries.conversation_queries import (
     NO_FILTER,
     ActivityRow,
@@ -37,12 +38,10 @@ from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.filters import filter_condition
 from commerce_agent.infrastructure.persistence.conversations.inbox import to_note
-from commerce_agent.infrastructure.persistence.conversations.pause_causes import has_pause_cause_sql
 from commerce_agent.infrastructure.persistence.conversations.trial import TEST_CHANNELS
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes
 from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL, MET_SILENCE_SQL
 from commerce_agent.infrastructure.persistence.turns.questions import MESSAGE_ORDER_SQL
-from commerce_agent.infrastructure.persistence.turns.step_outcomes import outcome_of
 from commerce_agent.infrastructure.persistence.work.chats import (
     AWAITS_ANSWER,
     is_agreed_order_due,
@@ -121,17 +120,17 @@ _MESSAGES = text(
 # Paging happens before the joins, so previews are loaded only for the returned rows.
 _CONVERSATIONS = f"""
     SELECT c.id, c.channel_id, c.customer_id, k.name AS customer_name, k.phone AS customer_phone,
-           c.address, c.owner, c.owner_reason, c.state, c.trouble, c.handover, c.attention,
+           c.address, c.owner, c.pause_cause, c.pause_detail, c.state, c.trouble, c.handover,
            c.first_unanswered_at, c.last_message_at, c.version, c.created_at, c.status, c.priority,
            c.unread, coalesce(c.waiting_since, c.first_unanswered_at) AS waiting_since, c.assignee,
            (SELECT m.name FROM memberships m
             WHERE m.tenant_id = c.tenant_id AND m.id = c.assignee) AS assignee_name,
-           c.team, c.snoozed_until, c.ai_returns_at, k.blocked AS customer_blocked,
+           c.attention, c.team, c.snoozed_until, c.ai_returns_at, k.blocked AS customer_blocked,
            k.ai_mode IS NOT DISTINCT FROM 'private' AS customer_is_private,
            c.needs_person, c.is_assisted, c.channel_id IN ({TEST_CHANNELS}) AS is_test,
            CASE WHEN {AWAITS_ANSWER} THEN c.promised_at END AS promised_at,
            {is_agreed_order_due("c")} AS has_agreed_order, {is_stranger("c")} AS is_stranger,
-           coalesce({has_pause_cause_sql("c", PauseCause.HANDED_OVER)}
+           coalesce(c.pause_cause = '{PauseCause.HANDED_OVER}'
                     AND c.owner_since > coalesce(c.attended_at, '-infinity'), false)
                AS is_hand_over_unanswered,
            (SELECT count(*) FROM orders o WHERE o.tenant_id = c.tenant_id
@@ -343,10 +342,12 @@ def _conversation(row: Mapping[Any, Any]) -> ConversationRow:
         preview = describe(row["last_type"], row["last_body"], row["last_content"])[
             :_PREVIEW_LENGTH
         ]
+    cause = row["pause_cause"]
     return from_row(
         ConversationRow,
         row,
         owner=Owner(row["owner"]),
+        owner_reason=cause and PauseCause(cause).sentence(row["pause_detail"]),
         state=ConversationState(row["state"]),
         last_text=preview,
         status=ConversationStatus(row["status"]),
@@ -366,14 +367,17 @@ def _is_attachment(row: Mapping[Any, Any]) -> bool:
 
 
 def _step(row: Mapping[Any, Any]) -> StepRow:
-    body = {"result": row["result"], **row["body"]}
-    no_outcome: Mapping[str, Any] = {"action": None, "outcome": None, "error": None, "details": {}}
+    body = row["body"]
     return from_row(
         StepRow,
         row,
-        body={name: value for name, value in row["body"].items() if name != "provider_data"},
+        body={name: body[name] for name in body if name not in ("provider_data", "passages")},
         at=row["created_at"],
-        **(outcome_of(body) if row["kind"] == "tool" else no_outcome),
+        passages=body.get("passages"),
+        action=body.get("action"),
+        outcome=CallOutcome(body["outcome"]) if "outcome" in body else None,
+        error=body.get("error"),
+        details=body.get("details", {}),
     )
 
 

@@ -42,7 +42,6 @@ from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.merge import merge_conversations
-from commerce_agent.infrastructure.persistence.conversations.pause_causes import has_pause_cause
 from commerce_agent.infrastructure.persistence.conversations.state import FOLLOWED_STATE_SQL
 from commerce_agent.infrastructure.persistence.conversations.trial import (
     REACHES_CUSTOMER,
@@ -174,7 +173,7 @@ _HAS_AI_REPLY = exists().where(
 )
 _FOLLOWS_MODE = or_(
     conversations.c.is_assisted,
-    has_pause_cause(PauseCause.ASSISTED),
+    conversations.c.pause_cause == PauseCause.ASSISTED.value,
     conversations.c.last_message_at > text("platform_now() - interval '7 days'"),
     # A chat that the AI has never answered is assisted again, so that it can be forgotten.
     conversations.c.last_message_at.is_not(None) & ~_HAS_AI_REPLY,
@@ -267,7 +266,7 @@ class SqlConversationRepository:
         return await self._ids(conversations.c.channel_id == channel_id, _FOLLOWS_MODE)
 
     async def ids_waiting_for_mode(self) -> list[ConversationId]:
-        return await self._ids(has_pause_cause(PauseCause.ASSISTED))
+        return await self._ids(conversations.c.pause_cause == PauseCause.ASSISTED.value)
 
     async def _ids(self, *conditions: ColumnElement[bool]) -> list[ConversationId]:
         query = select(conversations.c.id).filter_by(tenant_id=self._tenant_id).where(*conditions)
@@ -277,7 +276,7 @@ class SqlConversationRepository:
         query = (
             select(conversations.c.id)
             .filter_by(tenant_id=self._tenant_id, owner=Owner.PAUSED.value)
-            .where(has_pause_cause(PauseCause.SHOP_PAUSE))
+            .where(conversations.c.pause_cause == PauseCause.SHOP_PAUSE.value)
             .order_by(conversations.c.owner_since)
         )
         return list(await self._connection.scalars(query))
@@ -443,6 +442,7 @@ def _conversation(row: Mapping[Any, Any]) -> Conversation:
         Conversation,
         row,
         owner=Owner(row["owner"]),
+        pause_cause=row["pause_cause"] and PauseCause(row["pause_cause"]),
         state=ConversationState(row["state"]),
         handover=HandOver(**row["handover"]) if row["handover"] else None,
         status=ConversationStatus(row["status"]),
@@ -467,6 +467,7 @@ def _columns(conversation: Conversation) -> dict[str, Any]:
             "forget_check_at",
         ),
         owner=conversation.owner.value,
+        pause_cause=conversation.pause_cause and conversation.pause_cause.value,
         state=conversation.state.value,
         handover=None if handover is None else asdict(handover),
         status=conversation.status.value,

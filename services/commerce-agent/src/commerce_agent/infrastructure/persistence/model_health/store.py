@@ -10,7 +10,7 @@ from sqlalchemy.dialects.postgresql import insert
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.domain.entities.model_health import (
     FAULTS_BY_CODE,
-    MODEL_TICKET,
+    OUTAGE_TICKET,
     ModelDescription,
     ModelHealth,
 )
@@ -21,22 +21,18 @@ from commerce_agent.domain.value_objects.ids import TicketId
 from commerce_agent.domain.value_objects.pause_cause import PauseCause
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
-from commerce_agent.infrastructure.persistence.conversations.pause_causes import (
-    has_pause_cause,
-    is_handed_over_for,
-)
 from commerce_agent.infrastructure.persistence.tables import conversations, messages
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from llm_worker.infrastructure.persistence.llm_budget_repository import SqlLLMBudgetRepository
-from shared.health.models import fault_columns, stored_fault
-from shared.health.problems import ModelRole
+from shared.health.problems import ModelFault, ModelRole
 from shared.kernel.ids import ConversationId
 from shared.persistence.tables import ACTIVITY, domain_events, model_health, sends
 
 _WAITS_FOR_MODEL: Final = or_(
-    has_pause_cause(PauseCause.MODEL_OUTAGE), is_handed_over_for(FAULTS_BY_CODE)
+    conversations.c.pause_cause == PauseCause.MODEL_OUTAGE.value,
+    (conversations.c.pause_cause == PauseCause.HANDED_OVER.value)
+    & conversations.c.pause_detail.in_(FAULTS_BY_CODE),
 )
-"""Releases up to 0.4.0 handed such a chat over."""
 # Taking a chat that was handed over changes only its assignee.
 _IS_ASSIGNED_BY_MEMBER: Final = exists().where(
     domain_events.c.tenant_id == conversations.c.tenant_id,
@@ -59,7 +55,6 @@ _WAITING_CHATS: Final = (
     )
     .order_by(conversations.c.owner_since)
 )
-_TICKET_SOURCE: Final = f"^{MODEL_TICKET}.* ({'|'.join(FAULTS_BY_CODE)}) "
 
 
 class SqlModelHealthStore(TenantStore):
@@ -79,7 +74,7 @@ class SqlModelHealthStore(TenantStore):
                 successor=row.successor,
             ),
             check_at=row.check_at,
-            fault=stored_fault(row),
+            fault=row.fault and ModelFault(row.fault),
             failing_since=row.failing_since,
             recovered_at=row.recovered_at,
             is_outage=row.is_outage,
@@ -87,7 +82,7 @@ class SqlModelHealthStore(TenantStore):
         )
 
     async def save(self, health: ModelHealth) -> None:
-        values = asdict(health) | fault_columns(health.fault)
+        values = asdict(health)
         values |= values.pop("description")
         own = update(model_health).filter_by(tenant_id=self._tenant_id, role=health.role.value)
         await self._connection.execute(own.values(values))
@@ -127,6 +122,6 @@ class SqlModelHealthStore(TenantStore):
         query = select(tickets.c.id).where(
             tickets.c.tenant_id == self._tenant_id,
             tickets.c.status.in_(UNSOLVED),
-            tickets.c.source_key.regexp_match(_TICKET_SOURCE),
+            tickets.c.issue == OUTAGE_TICKET,
         )
         return list(await self._connection.scalars(query))

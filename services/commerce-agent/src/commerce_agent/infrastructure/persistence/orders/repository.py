@@ -1,7 +1,6 @@
 """SQL storage for orders and their lines."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict
 from datetime import datetime
 from itertools import pairwise
 from typing import Any
@@ -32,8 +31,11 @@ from sqlalchemy.types import Text
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.errors import OrderNotFound
 from commerce_agent.domain.entities.orders.line import OrderLine
-from commerce_agent.domain.entities.orders.write_off import WriteOff, WriteOffKind
+from commerce_agent.domain.entities.orders.write_off import WriteOff
+from commerce_agent.domain.services.pricing import NO_TERMS, PriceTerms
+from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
 from commerce_agent.domain.value_objects.catalogue.prices import PriceKind
+from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import (
     WALK_IN,
     CustomerId,
@@ -43,6 +45,8 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.orders.cancellation import CancellationRequest
+from commerce_agent.domain.value_objects.orders.corrections import RequestedCorrection
+from commerce_agent.domain.value_objects.orders.deals import Deal
 from commerce_agent.domain.value_objects.orders.open_line import OpenLine
 from commerce_agent.domain.value_objects.orders.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.orders.selling import Recap
@@ -53,19 +57,10 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     changed_columns,
 )
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
-from commerce_agent.infrastructure.persistence.catalogue.options import (
-    option_rows,
-    to_chosen_options,
-)
 from commerce_agent.infrastructure.persistence.catalogue.values import (
     to_pack,
     to_unit,
     unit_columns,
-)
-from commerce_agent.infrastructure.persistence.delivery import delivery_row, to_delivery
-from commerce_agent.infrastructure.persistence.orders.correction_rows import (
-    requested_row,
-    to_requested,
 )
 from commerce_agent.infrastructure.persistence.orders.costs import close_bill, record_costs
 from commerce_agent.infrastructure.persistence.orders.delivery_times import read_delivery_times
@@ -78,14 +73,10 @@ from commerce_agent.infrastructure.persistence.orders.due_dates import (
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     adjustments_row,
     charge_rows,
-    deal_row,
     refunds_row,
-    terms_row,
     to_adjustments,
     to_charges,
-    to_deal,
     to_refunds,
-    to_terms,
 )
 from commerce_agent.infrastructure.persistence.orders.tables import (
     order_lines,
@@ -105,7 +96,7 @@ from shared.kernel.events import DomainEvent
 from shared.kernel.exact import exact
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.kernel.money import Price
-from shared.persistence.mapping import from_row, to_row
+from shared.persistence.mapping import from_row, from_stored, to_row, to_stored
 from shared.persistence.tables import bank_feeds, channels
 
 _LOCK_BASKET = text(
@@ -454,7 +445,7 @@ class SqlOrderRepository(TenantStore):
                         "sku": line.sku,
                         "name": line.name,
                         "amount": None if line.is_in_whole_steps else line.amount.amount,
-                        "options": option_rows(line.options),
+                        "options": line.options,
                         "note": line.note,
                         "price_kind": line.price_kind.value,
                         "unit_price": line.unit_price.amount,
@@ -574,49 +565,22 @@ def _to_row(order: Order) -> Row:
         included_charges=charge_rows(order.included_charges),
         adjustments=adjustments_row(order.adjustments),
         voucher_id=order.used_voucher.id if order.number and order.used_voucher else None,
-        terms=terms_row(order.terms),
-        open_lines=[_open_line_row(line) for line in order.open_lines] or None,
-        deal=deal_row(order.deal),
+        terms=to_stored(PriceTerms, order.terms) or None,
+        open_lines=order.open_lines or None,
+        deal=order.deal,
         refunds=refunds_row(order.refunds),
-        write_offs=[asdict(each) | {"at": each.at.isoformat()} for each in order.write_offs],
+        write_offs=order.write_offs,
         charged=order.total.amount - order.subtotal.amount,
         total=order.total.amount,
-        delivery=delivery_row(order.delivery),
+        delivery=to_stored(Delivery | None, order.delivery),
         shown_digest=order.shown.digest if order.shown else None,
-        called_off=_called_off_row(order.called_off),
-        requested=requested_row(order.requested),
+        called_off=order.called_off,
+        requested=to_stored(RequestedCorrection | None, order.requested),
         payment_method=order.payment_method.value if order.payment_method else None,
         fulfilment_status=order.fulfilment_status.value,
         ready_on=order.ready and order.ready.day,
         ready_at=order.ready and order.ready.starts_at,
         lines=order.lines,
-    )
-
-
-def _open_line_row(line: OpenLine) -> Row:
-    return {"words": line.words, "candidates": list(map(str, line.candidates))}
-
-
-def _to_open_line(row: Mapping[str, Any]) -> OpenLine:
-    return OpenLine(row["words"], tuple(ProductId(UUID(each)) for each in row["candidates"]))
-
-
-def _called_off_row(request: CancellationRequest | None) -> Row | None:
-    if request is None:
-        return None
-    row = asdict(request) | {"at": request.at.isoformat()}
-    return {name: value for name, value in row.items() if value is not False}
-
-
-def _to_called_off(row: Mapping[str, Any] | None) -> CancellationRequest | None:
-    if row is None:
-        return None
-    return CancellationRequest(**{**row, "at": datetime.fromisoformat(row["at"])})
-
-
-def _to_write_off(row: Mapping[str, Any]) -> WriteOff:
-    return from_row(
-        WriteOff, row, kind=WriteOffKind(row["kind"]), at=datetime.fromisoformat(row["at"])
     )
 
 
@@ -629,21 +593,26 @@ def to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Orde
         lines=tuple(_to_line(line, currency) for line in lines),
         ready=ReadyDay(row["ready_on"], row["ready_at"]) if row["ready_on"] else None,
         due_date=to_due_date(row),
-        delivery=to_delivery(row["delivery"]),
+        delivery=from_stored(Delivery | None, row["delivery"]),
         charges=to_charges(row["charges"], currency),
         included_charges=to_charges(row["included_charges"], currency),
-        terms=to_terms(row["terms"]),
-        open_lines=tuple(map(_to_open_line, row["open_lines"] or ())),
-        deal=to_deal(row["deal"]),
+        terms=from_stored(PriceTerms, row["terms"]) if row["terms"] else NO_TERMS,
+        open_lines=from_stored(tuple[OpenLine, ...], row["open_lines"] or ()),
+        deal=from_stored(Deal | None, row["deal"]),
         refunds=to_refunds(row["refunds"]),
-        write_offs=tuple(map(_to_write_off, row["write_offs"])),
+        write_offs=from_stored(tuple[WriteOff, ...], row["write_offs"]),
         adjustments=to_adjustments(row["adjustments"]),
         shown=Recap(row["shown_digest"]) if row["shown_digest"] else None,
-        called_off=_to_called_off(row["called_off"]),
-        requested=to_requested(row["requested"]),
+        called_off=from_stored(CancellationRequest | None, row["called_off"]),
+        requested=from_stored(RequestedCorrection | None, row["requested"]),
         payment_method=PaymentMethod(row["payment_method"]) if row["payment_method"] else None,
         fulfilment_status=FulfilmentStatus(row["fulfilment_status"]),
     )
+
+
+def _to_option(stored: Row) -> ChosenOption:
+    values: Row = stored | {"surcharge": Price.of(**stored["surcharge"])}
+    return ChosenOption(**values)
 
 
 def _to_line(row: Mapping[Any, Any], currency: str) -> OrderLine:
@@ -654,7 +623,7 @@ def _to_line(row: Mapping[Any, Any], currency: str) -> OrderLine:
         name=row["name"],
         unit_price=Price.of(row["unit_price"], currency),
         quantity=exact(row["quantity"]),
-        options=to_chosen_options(row["options"]),
+        options=tuple(map(_to_option, row["options"])),
         note=row["note"],
         price_kind=PriceKind(row["price_kind"]),
         saving=exact(row["saving"]),

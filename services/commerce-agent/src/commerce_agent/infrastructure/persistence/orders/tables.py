@@ -266,7 +266,8 @@ order_numbers = tenant_table(
 """The last order number per shop and month (``yymm``, in the shop's time zone)."""
 
 _MOVEMENT_FITS_KIND = """
-    (kind in ('counted', 'imported', 'received', 'repacked') and reserved = 0 and order_id is null)
+    (kind in ('counted', 'imported', 'received', 'repacked', 'sold_elsewhere')
+        and reserved = 0 and order_id is null)
     or (kind = 'made_to_order' and on_hand = 0 and reserved = 0 and order_id is not null)
     or (kind = 'reserved' and on_hand = 0 and reserved > 0 and order_id is not null)
     or (kind = 'released' and on_hand = 0 and reserved < 0 and order_id is not null)

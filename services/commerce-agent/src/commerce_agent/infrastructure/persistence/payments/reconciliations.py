@@ -1,10 +1,8 @@
 """SQL storage for daily payment reconciliations."""
 
 from collections.abc import Mapping
-from dataclasses import asdict
 from datetime import date
 from typing import Any
-from uuid import UUID
 
 from sqlalchemy import Date, bindparam, text
 from sqlalchemy.dialects.postgresql import JSONB
@@ -12,11 +10,11 @@ from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 
 from commerce_agent.application.ports.payments.stores import (
     Difference,
-    PaymentSnapshot,
     Reconciliation,
 )
 from commerce_agent.domain.value_objects.ids import PaymentId
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from shared.persistence.mapping import from_stored
 
 _NEXT = text(
     """
@@ -60,7 +58,7 @@ class SqlReconciliations(TenantStore):
         return None if found is None else PaymentId(found)
 
     async def note(self, day: date, payment_id: PaymentId, difference: Difference | None) -> None:
-        found = [] if difference is None else [_to_json(difference)]
+        found = [] if difference is None else [difference]
         values = self._of(day) | {"payment": payment_id, "found": found}
         await self._connection.execute(_RECORD, values)
 
@@ -71,23 +69,10 @@ class SqlReconciliations(TenantStore):
         return {"tenant": self._tenant_id, "day": day}
 
 
-def _to_json(difference: Difference) -> dict[str, Any]:
-    return asdict(difference) | {"payment_id": str(difference.payment_id)}
-
-
 def to_reconciliation(row: Mapping[Any, Any]) -> Reconciliation:
     return Reconciliation(
         day=row["day"],
         checked=row["checked"],
         done_at=row["done_at"],
-        differences=tuple(
-            Difference(
-                payment_id=PaymentId(UUID(each["payment_id"])),
-                reference=each["reference"],
-                currency=each["currency"],
-                ours=PaymentSnapshot(**each["ours"]),
-                theirs=PaymentSnapshot(**each["theirs"]),
-            )
-            for each in row["differences"]
-        ),
+        differences=from_stored(tuple[Difference, ...], row["differences"]),
     )

@@ -28,7 +28,7 @@ _READ_AS_TEXT: Final = (
 def own_post(content: Mapping[str, Any], *, is_from_customer: bool) -> str | None:
     """Return the text of the shop's post that a message quotes. Empty if it has no caption."""
     quoted = content.get("quoted", {})
-    # Earlier releases stored no author.
+    # Without a stored author, a Status that the customer quotes is the shop's.
     is_own = quoted.get(OWN_POST, is_from_customer and quoted.get("status"))
     return (quoted.get("text") or "") if is_own else None
 

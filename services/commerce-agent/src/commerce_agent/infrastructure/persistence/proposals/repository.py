@@ -2,11 +2,9 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from functools import cache
 from typing import Any, Final, get_args
 from uuid import UUID
 
-from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, RowMapping, Select, Uuid, any_, cast, exists, func, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -53,7 +51,7 @@ from commerce_agent.infrastructure.persistence.proposals.tables import (
 from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.ids import ConversationId, TenantId
 from shared.kernel.money import Money
-from shared.persistence.mapping import from_row, to_row
+from shared.persistence.mapping import from_row, from_stored, to_row, to_stored
 
 _RECORDED: Final = (
     ProposalStatus.ACCEPTED,
@@ -213,20 +211,16 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
         )
 
 
-@cache
-def _codec(kind: str) -> TypeAdapter[ProposalContent]:
-    return TypeAdapter(next(each for each in get_args(ProposalContent) if each.kind == kind))
+_CONTENTS: Final = {each.kind: each for each in get_args(ProposalContent)}
 
 
 def _to_row(proposal: Proposal) -> Row:
-    kind = proposal.content.kind
-    content = _codec(kind).dump_python(proposal.content, mode="json", exclude_defaults=True)
     return to_row(
         proposal,
         proposals,
-        kind=kind.value,
+        kind=proposal.content.kind.value,
         status=proposal.status.value,
-        content=content,
+        content=to_stored(type(proposal.content), proposal.content),
         quoted_ids=list(proposal.quoted_ids),
     )
 
@@ -236,7 +230,7 @@ def to_proposal(row: RowMapping) -> Proposal:
         Proposal,
         row,
         status=ProposalStatus(row["status"]),
-        content=_codec(row["kind"]).validate_python(row["content"]),
+        content=from_stored(_CONTENTS[row["kind"]], row["content"]),
         quoted_ids=tuple(row["quoted_ids"]),
     )
 

@@ -14,11 +14,7 @@ from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_a
 from commerce_agent.infrastructure.persistence.reports.order_facts import ORDER_FIGURES
 from commerce_agent.infrastructure.persistence.reports.return_facts import RETURN_FIGURES
 from commerce_agent.infrastructure.persistence.reports.summary_facts import SUMMARY_FIGURES
-from commerce_agent.infrastructure.persistence.tables import MET_SILENCE_SQL
-from commerce_agent.infrastructure.persistence.turns.step_outcomes import (
-    IS_EMPTY_SEARCH,
-    MISSED_QUERIES,
-)
+from commerce_agent.infrastructure.persistence.tables import IS_EMPTY_SEARCH, MET_SILENCE_SQL
 from shared.channels.events import BROADCAST_LIST
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import SHOWN_ACTIVITY
@@ -32,6 +28,9 @@ CHANGED: Final = """
 """The batch. A reply changes the facts of the day it answers, up to a week earlier."""
 
 _IS_PAID = f"o.status IN ({sql_list(EVER_PAID_STATUSES)})"
+_MISSED_QUERIES: Final = """jsonb_array_elements_text(
+    coalesce(body #> '{details,not_found}', jsonb_build_array(body #> '{request,args,query}')))"""
+"""One row for each query of an empty search. A step without a query gives one null."""
 _ACTIVITY = f"""
     chats AS MATERIALIZED (
         SELECT c.*, CAST(first_day AS timestamp) AT TIME ZONE :zone AS since
@@ -60,7 +59,7 @@ _ACTIVITY = f"""
               AND name IN ('conversation.handed_over', 'conversation.taken_over')
             UNION ALL
             SELECT s.* FROM turns t, LATERAL (
-                SELECT created_at, 'missed_searches', {MISSED_QUERIES}, 1
+                SELECT created_at, 'missed_searches', {_MISSED_QUERIES}, 1
                 FROM turn_steps WHERE tenant_id = :tenant AND turn_id = t.id
                   AND kind = 'tool' AND {IS_EMPTY_SEARCH} OFFSET 0) s
             WHERE t.conversation_id = c.id AND t.started_at >= c.since - interval '1 day'

@@ -1,12 +1,9 @@
 """SQL storage for returns."""
 
 from collections.abc import Mapping
-from dataclasses import asdict
 from datetime import datetime
-from typing import Any, Final
-from uuid import UUID
+from typing import Any
 
-from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, insert, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -16,11 +13,8 @@ from commerce_agent.domain.entities.order_return import (
     ReturnAmounts,
     ReturnLine,
     ReturnNotFound,
-    ReturnReason,
     ReturnStatus,
-    WantedItem,
 )
-from commerce_agent.domain.value_objects.catalogue.units import NO_UNIT, Unit
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnId
 from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
@@ -29,14 +23,8 @@ from commerce_agent.infrastructure.persistence.orders.delivery_times import read
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.returns.tables import returns
 from shared.kernel.events import DomainEvent
-from shared.kernel.exact import exact
 from shared.kernel.ids import TenantId
-from shared.kernel.json_codec import decode_json
-from shared.persistence.database import to_json
-from shared.persistence.mapping import from_row, to_row
-
-_WANTED: TypeAdapter[WantedItem | None] = TypeAdapter(WantedItem | None)
-_TERMS: Final = TypeAdapter[ExchangeTerms | None](ExchangeTerms | None)
+from shared.persistence.mapping import from_row, from_stored, to_row, to_stored
 
 
 class SqlReturnRepository(TenantStore):
@@ -91,29 +79,11 @@ def _to_row(order_return: Return) -> Row:
         order_return,
         returns,
         status=order_return.status.value,
-        lines=[_line_row(line) for line in order_return.lines],
+        lines=order_return.lines,
         photo_ids=list(order_return.photo_ids),
-        amounts=_amounts_row(order_return.amounts) if order_return.amounts else None,
-        terms=_TERMS.dump_python(order_return.terms, mode="json", exclude_defaults=True),
+        amounts=order_return.amounts,
+        terms=to_stored(ExchangeTerms | None, order_return.terms),
     )
-
-
-def _line_row(line: ReturnLine) -> Row:
-    """Leave out an empty ``unit`` and ``pack``. Release 0.5.0 fails on the key ``pack``.
-
-    ``order_steps`` stands beside the unit, because release 0.6.0 fails on it inside.
-    """
-    row: Row = decode_json(to_json(line))
-    if order_steps := row["unit"].pop("order_steps"):
-        row["order_steps"] = order_steps
-    if line.unit == NO_UNIT:
-        del row["unit"]
-    return row | {"wanted": _WANTED.dump_python(line.wanted, mode="json", exclude_defaults=True)}
-
-
-def _amounts_row(amounts: ReturnAmounts) -> Row:
-    """Leave out an empty ``deducted``, which release 0.3.0 cannot read."""
-    return {name: value for name, value in asdict(amounts).items() if value or name != "deducted"}
 
 
 def to_return(row: Mapping[Any, Any]) -> Return:
@@ -121,27 +91,8 @@ def to_return(row: Mapping[Any, Any]) -> Return:
         Return,
         row,
         status=ReturnStatus(row["status"]),
-        lines=tuple(_to_line(_with_ids(each)) for each in row["lines"]),
+        lines=from_stored(tuple[ReturnLine, ...], row["lines"]),
         photo_ids=tuple(row["photo_ids"]),
         amounts=row["amounts"] and ReturnAmounts(**row["amounts"]),
-        terms=_TERMS.validate_python(row["terms"]),
+        terms=from_stored(ExchangeTerms | None, row["terms"]),
     )
-
-
-def _to_line(row: Row) -> ReturnLine:
-    wanted = _WANTED.validate_python(row["wanted"])
-    unit = Unit(**row.get("unit", {}), order_steps=row.get("order_steps"))
-    row = {"priced_by": "", **row}  # release 0.3.0 did not store it
-    return from_row(
-        ReturnLine,
-        row,
-        reason=ReturnReason(row["reason"]),
-        wanted=wanted,
-        unit=unit,
-        quantity=exact(row["quantity"]),
-        restocked=exact(row["restocked"]),
-    )
-
-
-def _with_ids(row: Row) -> Row:
-    return {name: UUID(value) if name.endswith("_id") else value for name, value in row.items()}

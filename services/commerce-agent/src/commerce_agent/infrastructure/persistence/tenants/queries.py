@@ -8,12 +8,12 @@ from sqlalchemy import ColumnElement, select
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.tenant_queries import TenantRow
-from commerce_agent.domain.entities.tenant import TenantNotFound
+from commerce_agent.domain.entities.tenant import ShopProfile, TenantNotFound
 from commerce_agent.infrastructure.persistence.base.paging import select_page
-from commerce_agent.infrastructure.persistence.tenants.repository import to_profile, to_restore
+from commerce_agent.infrastructure.persistence.tenants.repository import to_restore
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
-from shared.persistence.mapping import from_row
+from shared.persistence.mapping import from_row, from_stored
 from shared.persistence.tables import tenants
 
 
@@ -50,7 +50,7 @@ def _to_row(row: Mapping[Any, Any]) -> TenantRow:
     return from_row(
         TenantRow,
         row,
-        profile=to_profile(row["profile"]),
+        profile=from_stored(ShopProfile, row["profile"]),
         restore=to_restore(row),
         serves_at_once=row["delivery"].get("serves_at_once", False),
     )

@@ -1,10 +1,8 @@
 """SQL repository for the current tenant, and the registry that creates tenants."""
 
 from collections.abc import Mapping
-from dataclasses import asdict
 from datetime import time, timedelta
 from typing import Any
-from uuid import UUID
 
 from sqlalchemy import exists, insert, select, text
 from sqlalchemy.exc import IntegrityError
@@ -34,16 +32,17 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     violated_constraint,
 )
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
-from commerce_agent.infrastructure.persistence.delivery import delivery_rules_row, to_delivery_rules
 from commerce_agent.infrastructure.persistence.follow_ups.repository import (
     follow_up_rules_row,
     to_follow_up_rules,
 )
 from commerce_agent.infrastructure.persistence.tenants.settings import (
     custom_tools_row,
+    delivery_rules_row,
     payment_settings_row,
     service_row,
     to_custom_tools,
+    to_delivery_rules,
     to_payment_settings,
     to_service,
 )
@@ -51,7 +50,7 @@ from shared.kernel.demo import DEMO_SLUGS, SELF_TEST_SHOP
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole
-from shared.persistence.mapping import from_row
+from shared.persistence.mapping import from_row, from_stored, to_stored
 from shared.persistence.tables import off_server_backup, saved_recovery_keys, tenants
 from shared.persistence.unit_of_work import Transaction
 
@@ -125,16 +124,7 @@ async def insert_tenant(tx: Transaction, tenant: Tenant) -> None:
     tx.record(*tenant.pull_events())
 
 
-def to_profile(stored: Mapping[str, Any]) -> ShopProfile:
-    """Parse a stored profile. Unknown keys come from a newer version and are ignored."""
-    return ShopProfile(**{name: stored[name] for name in _PROFILE if name in stored})
-
-
-_PROFILE = tuple(ShopProfile.__dataclass_fields__)
-
-
 def _to_row(tenant: Tenant) -> Row:
-    profile = asdict(tenant.profile)
     return {
         "slug": tenant.slug,
         "name": tenant.name,
@@ -142,7 +132,7 @@ def _to_row(tenant: Tenant) -> Row:
         "currency": tenant.currency,
         "timezone": tenant.timezone,
         "language": tenant.language.value,
-        "profile": {name: _plain(value) for name, value in profile.items()},
+        "profile": tenant.profile,
         "llm_config_name": tenant.llm_config_name,
         "checking_model": tenant.checking_model,
         "checking_off": tenant.checking_off,
@@ -154,9 +144,8 @@ def _to_row(tenant: Tenant) -> Row:
         "agent_rights": sorted(right.value for right in tenant.agent_rights),
         "follow_up_rules": follow_up_rules_row(tenant.follow_ups),
         "storefront_enabled": tenant.storefront_enabled,
-        "storefront": {key: value for key, value in asdict(tenant.storefront).items() if value}
-        | {"first_products": list(map(str, tenant.storefront.first_products))},
-        "return_policy": asdict(tenant.return_policy),
+        "storefront": to_stored(StorefrontSettings, tenant.storefront),
+        "return_policy": tenant.return_policy,
         "cost_rates": dict(tenant.cost_rates),
         "earlier_cost_rates": dict(tenant.earlier_cost_rates),
         "custom_tools": custom_tools_row(tenant.custom_tools),
@@ -219,21 +208,12 @@ def to_selling(stored: Mapping[str, Any]) -> SellingRules:
             free_from=shipping["free_from"],
             pick_up=shipping["pick_up"],
             service_fee=shipping["service_fee"],
-            delivers=shipping.get("delivers", True),
+            delivers=shipping["delivers"],
         ),
-        **_to_contact(stored),
+        remind_before=timedelta(minutes=stored["remind_minutes"]),
+        quiet_hours=QuietHours(*map(time.fromisoformat, stored["quiet_hours"])),
+        vip=VipRule(**stored["vip"]),
     )
-
-
-def _to_contact(stored: Mapping[str, Any]) -> dict[str, Any]:
-    """Parse the reminder, quiet hours and VIP rules, which older rows do not have."""
-    if "vip" not in stored:
-        return {}
-    return {
-        "remind_before": timedelta(minutes=stored["remind_minutes"]),
-        "quiet_hours": QuietHours(*map(time.fromisoformat, stored["quiet_hours"])),
-        "vip": VipRule(**stored["vip"]),
-    }
 
 
 def _tax_row(rule: TaxRule) -> Row:
@@ -256,10 +236,6 @@ def _to_tax(stored: Mapping[str, Any]) -> TaxRule:
     )
 
 
-def _plain(value: object) -> object:
-    return list(value) if isinstance(value, tuple) else value
-
-
 def to_restore(row: Mapping[Any, Any]) -> RestoreReview | None:
     if row.get("restored_at") is None:
         return None
@@ -273,7 +249,6 @@ def to_restore(row: Mapping[Any, Any]) -> RestoreReview | None:
 
 def to_tenant(row: Mapping[Any, Any]) -> Tenant:
     """Build a tenant from its row."""
-    first_products = tuple(map(UUID, row["storefront"].get("first_products", ())))
     return from_row(
         Tenant,
         row,
@@ -281,14 +256,14 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
         status=TenantStatus(row["status"]),
         is_being_deleted=row.get("deleting_since") is not None,
         language=Language(row["language"]),
-        profile=to_profile(row["profile"]),
+        profile=from_stored(ShopProfile, row["profile"]),
         selling=to_selling(row["selling"]),
         tax=_to_tax(row["tax"]),
         payment_settings=to_payment_settings(row["payment_settings"]),
         service=to_service(row["service"]),
         delivery=to_delivery_rules(row["delivery"]),
         follow_ups=to_follow_up_rules(row["follow_up_rules"]),
-        storefront=StorefrontSettings(**row["storefront"] | {"first_products": first_products}),
+        storefront=from_stored(StorefrontSettings, row["storefront"]),
         return_policy=ReturnPolicy(**row["return_policy"]),
         custom_tools=to_custom_tools(row["custom_tools"]),
         restore=to_restore(row),

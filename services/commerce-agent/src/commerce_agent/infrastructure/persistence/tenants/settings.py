@@ -1,28 +1,22 @@
-"""Converts a shop's service rules, payment settings and custom tools to and from JSON."""
+"""Converts a shop's service, delivery and payment settings and its custom tools to and from JSON.
+
+The audit log shows the keys and values of these settings, so durations are stored as numbers.
+"""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 from typing import Any, Final
-from uuid import UUID
 
-from commerce_agent.domain.services.delivery.rules import Area
-from commerce_agent.domain.value_objects.custom_tool import CustomTool, ToolDefinition
+from commerce_agent.domain.services.delivery.rules import DeliveryRules
+from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.payment_settings import (
-    BankAccount,
-    CodRule,
     PaymentSettings,
 )
-from commerce_agent.domain.value_objects.payments import PaymentMethod
-from commerce_agent.domain.value_objects.pricing import Percent
 from commerce_agent.domain.value_objects.tenants.service_rules import ServiceRules, Shift, SlaTarget
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
-from commerce_agent.infrastructure.persistence.catalogue.deposits import (
-    deposit_settings_row,
-    to_deposit_settings,
-)
-from shared.persistence.mapping import from_row
+from shared.persistence.mapping import from_stored, to_stored
 
 _MINUTE: Final = timedelta(minutes=1)
 _DEFAULT_RULES: Final = ServiceRules()
@@ -64,6 +58,27 @@ def to_service(stored: Mapping[str, Any]) -> ServiceRules:
     )
 
 
+_DEFAULT_DELIVERY: Final = DeliveryRules()
+
+
+def delivery_rules_row(rules: DeliveryRules) -> Row:
+    """Serialize the rules. Defaults are stored as ``{}``."""
+    if rules == _DEFAULT_DELIVERY:
+        return {}
+    row = asdict(rules)
+    row["lead_minutes"] = row.pop("lead_time") // _MINUTE
+    row["account"] = row["account"] and _with_hex(row["account"])
+    return row
+
+
+def to_delivery_rules(stored: Mapping[str, Any]) -> DeliveryRules:
+    if not stored:
+        return _DEFAULT_DELIVERY
+    account = stored["account"] and _with_bytes(stored["account"])
+    lead_time = stored["lead_minutes"] * _MINUTE
+    return from_stored(DeliveryRules, {**stored, "account": account, "lead_time": lead_time})
+
+
 _DEFAULT_PAYMENT_SETTINGS: Final = PaymentSettings()
 
 
@@ -71,75 +86,35 @@ def payment_settings_row(settings: PaymentSettings) -> Row:
     """Serialize the settings. Defaults are stored as ``{}``."""
     if settings == _DEFAULT_PAYMENT_SETTINGS:
         return {}
-    return {
-        "methods": [each.value for each in settings.methods],
-        "hold_minutes": {method.value: hold / _MINUTE for method, hold in settings.holds.items()},
-        "bank_accounts": [asdict(each) for each in settings.bank_accounts],
-        "qris_image": settings.qris_image,
-        "unique_amount": settings.unique_amount,
-        "unique_amount_qris": settings.unique_amount_qris,
-        "cash_rounding": settings.cash_rounding,
-        **deposit_settings_row(settings.deposits),
-        "cod": {
-            "fee": settings.cod.fee,
-            "basis_points": settings.cod.rate.basis_points,
-            "limit": settings.cod.limit,
-            "area": asdict(settings.cod.area),
-        },
-    }
+    row: Row = to_stored(PaymentSettings, settings, with_defaults=True)
+    del row["holds"]
+    row["hold_minutes"] = {method.value: hold / _MINUTE for method, hold in settings.holds.items()}
+    row["cod"] |= row["cod"].pop("rate")
+    return row
 
 
 def to_payment_settings(stored: Mapping[str, Any]) -> PaymentSettings:
     if not stored:
         return _DEFAULT_PAYMENT_SETTINGS
-    cod = stored["cod"]
-    return PaymentSettings(
-        methods=tuple(map(PaymentMethod, stored["methods"])),
-        holds={PaymentMethod(name): n * _MINUTE for name, n in stored["hold_minutes"].items()},
-        bank_accounts=tuple(BankAccount(**each) for each in stored["bank_accounts"]),
-        qris_image=stored["qris_image"],
-        unique_amount=stored["unique_amount"],
-        unique_amount_qris=stored.get("unique_amount_qris", True),
-        cash_rounding=stored.get("cash_rounding", 0),
-        deposits=to_deposit_settings(stored),
-        cod=CodRule(
-            fee=cod["fee"],
-            rate=Percent(cod.get("basis_points", 0)),
-            limit=cod["limit"],
-            area=Area(**cod["area"]),
-        ),
-    )
+    holds = {method: minutes * _MINUTE for method, minutes in stored["hold_minutes"].items()}
+    cod = stored["cod"] | {"rate": {"basis_points": stored["cod"]["basis_points"]}}
+    return from_stored(PaymentSettings, {**stored, "holds": holds, "cod": cod})
 
 
-_CIPHERTEXTS = ("secret_ciphertext", "auth_ciphertext", "previous_secret_ciphertext")
+def custom_tools_row(tools: Iterable[CustomTool]) -> list[Row]:
+    rows = map(asdict, tools)
+    return [_with_hex(row.pop("definition") | row) for row in rows]
 
 
-def custom_tools_row(tools: Iterable[CustomTool]) -> list[dict[str, Any]]:
-    return [
-        {
-            "id": str(tool.id),
-            **asdict(tool.definition),
-            **{name: value.hex() for name in _CIPHERTEXTS if (value := getattr(tool, name))},
-            "previous_valid_until": (until := tool.previous_valid_until) and until.isoformat(),
-        }
-        for tool in tools
-    ]
+def to_custom_tools(stored: Iterable[Row]) -> tuple[CustomTool, ...]:
+    tools = [_with_bytes(row) | {"definition": row} for row in stored]
+    return from_stored(tuple[CustomTool, ...], tools)
 
 
-def to_custom_tools(stored: Iterable[Mapping[str, Any]]) -> tuple[CustomTool, ...]:
-    return tuple(map(_to_tool, stored))
+def _with_hex(row: Row) -> Row:
+    return row | {name: row[name].hex() for name in row if isinstance(row[name], bytes)}
 
 
-def _to_tool(stored: Mapping[str, Any]) -> CustomTool:
-    until = stored["previous_valid_until"]
-    return CustomTool(
-        id=UUID(stored["id"]),
-        definition=from_row(
-            ToolDefinition,
-            stored,
-            amount_words=tuple(stored["amount_words"]),
-            link_hosts=tuple(stored["link_hosts"]),
-        ),
-        previous_valid_until=datetime.fromisoformat(until) if until else None,
-        **{name: bytes.fromhex(stored[name]) for name in _CIPHERTEXTS if name in stored},
-    )
+def _with_bytes(row: Row) -> Row:
+    secrets = (name for name in row if name.endswith("_ciphertext") and row[name] is not None)
+    return row | {name: bytes.fromhex(row[name]) for name in secrets}

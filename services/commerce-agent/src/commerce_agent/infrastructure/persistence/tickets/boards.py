@@ -16,7 +16,7 @@ from commerce_agent.domain.entities.ticket_template import (
     TicketTemplateNameTaken,
     TicketTemplateNotFound,
 )
-from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
@@ -25,7 +25,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 from commerce_agent.infrastructure.persistence.tickets.tables import ticket_boards, ticket_templates
 from shared.kernel.ids import TenantId
 from shared.persistence.database import database_now
-from shared.persistence.mapping import from_row
+from shared.persistence.mapping import from_row, from_stored, to_row
 
 _LOCK_COUNTER = text(
     "INSERT INTO ticket_numbers AS n (tenant_id, last) VALUES (:tenant, 0)"
@@ -63,26 +63,11 @@ class SqlTicketTemplateRepository(OneRowRepository[TicketTemplate]):
 
 
 def _board_row(board: TicketBoard) -> Row:
-    return {
-        "name": board.name,
-        "columns": [
-            {"name": column.name, "statuses": [status.value for status in column.statuses]}
-            for column in board.columns
-        ],
-        "is_default": board.is_default,
-        "created_at": board.created_at,
-    }
+    return to_row(board, ticket_boards, columns=board.columns)
 
 
 def to_board(row: RowMapping) -> TicketBoard:
-    return from_row(
-        TicketBoard,
-        row,
-        columns=tuple(
-            Column(column["name"], tuple(map(TicketStatus, column["statuses"])))
-            for column in row["columns"]
-        ),
-    )
+    return from_row(TicketBoard, row, columns=from_stored(tuple[Column, ...], row["columns"]))
 
 
 def _template_row(template: TicketTemplate) -> Row:

@@ -60,6 +60,7 @@ tickets = entity_table(
     Column("priority", Text, nullable=False, server_default="none"),
     Column("opened_by", Text, nullable=False),
     Column("source_key", Text),
+    Column("issue", Text),
     Column("system_text", JSONB(none_as_null=True)),
     Column("conversation_id", UUID),
     Column("customer_id", UUID),

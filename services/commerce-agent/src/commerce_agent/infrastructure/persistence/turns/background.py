@@ -8,10 +8,9 @@ from datetime import datetime
 from typing import Any, Final
 from uuid import UUID
 
-from pydantic import TypeAdapter
-
 from commerce_agent.application.ports.turns.actions import CallOutcome
 from commerce_agent.application.ports.turns.background import Background, Lookup, PublicVoucher
+from commerce_agent.application.ports.turns.tool_names import CHECK_PAYMENT, ORDER_STATUS, PAY
 from commerce_agent.domain.entities.payments.proof import UnmatchedProof
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.voucher import Uses, VoucherTerms
@@ -29,18 +28,15 @@ from commerce_agent.infrastructure.persistence.turns.small_knowledge import (
     KNOWLEDGE_SQL,
     to_knowledge,
 )
-from commerce_agent.infrastructure.persistence.turns.step_outcomes import (
-    IS_LOOKUP,
-    ORDER_LOOKUPS,
-    outcome_of,
-)
 from commerce_agent.infrastructure.persistence.vouchers import HOLDS_USE
+from shared.persistence.mapping import from_stored
 from shared.persistence.metadata import sql_list
 
 _MAX_CATEGORIES: Final = 20
 _MAX_VOUCHERS: Final = 5
-_FACTS: Final = TypeAdapter(TurnFacts)
-_PROOFS: Final = TypeAdapter(tuple[UnmatchedProof, ...])
+_ORDER_LOOKUPS: Final = (ORDER_STATUS, "get_customer_orders", CHECK_PAYMENT, PAY)
+# Code asks how to pay after every order, which must not keep that order in view.
+_CITED: Final = sorted({*_ORDER_LOOKUPS, "search_knowledge", "create_ticket"} - {PAY})
 
 _CATEGORIES = f"""
     WITH RECURSIVE found (name) AS (
@@ -106,7 +102,8 @@ _BLOCKS = f"""
 _LOOKUPS = f"""
     SELECT jsonb_build_array(s.body - 'blocks' - 'handles', ARRAY({_VALID_PASSAGES}))
     {_EARLIER_STEPS}
-    WHERE {IS_LOOKUP} AND s.body -> 'facts' IS NOT NULL
+    WHERE s.body -> 'facts' IS NOT NULL AND (s.body ->> 'action' IN ({sql_list(_CITED)})
+        OR s.body -> 'details' ?| ARRAY['rates', 'if_approved', 'untrusted_data'])
     ORDER BY earlier.started_at DESC, earlier.id DESC, s.step DESC, s.call LIMIT 8
 """
 _CORRECTIONS = """
@@ -169,7 +166,7 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
     looked_up = (
         order["id"]
         for body, _ in row["lookups"]
-        if outcome_of(body)["action"] in ORDER_LOOKUPS
+        if body["action"] in _ORDER_LOOKUPS
         for order in body.get("known", {}).get("orders", ())
         if order.get("id") and order.get("number")
     )
@@ -186,7 +183,7 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
         blocks=tuple(row["blocks"]),
         corrections=tuple(hide_codes(text, codes) for text in row["corrections"]),
         order_ids=frozenset(OrderId(UUID(each)) for each in (*listed, *looked_up)),
-        unmatched_proofs=_PROOFS.validate_python(row["proofs"]),
+        unmatched_proofs=from_stored(tuple[UnmatchedProof, ...], row["proofs"]),
         may_have_basket=row["has_basket"],
         may_have_orders=row["has_orders"] or tenant.is_unreviewed,
         catalogue=to_catalogue(row["catalogue"]),
@@ -213,22 +210,21 @@ def _lookups(rows: list[Any], tenant: Tenant, private_codes: frozenset[str]) -> 
     custom = {tool.definition.prompt_name for tool in tenant.custom_tools if tool.definition.active}
     seen: list[Any] = []
     for body, passages in rows:
-        step = outcome_of(body)
-        name = step["action"]
+        name = body["action"]
         args = body["request"]["args"]
         is_repeated = (name, args) in seen and not passages
-        if name in ORDER_LOOKUPS or is_repeated:
+        if name in _ORDER_LOOKUPS or is_repeated:
             continue
 
-        known = _FACTS.validate_python(body.get("known", {}))
+        known = from_stored(TurnFacts, body.get("known", {}))
         for text in known.knowledge:
             if text in passages and text not in seen and hide_codes(text, private_codes) == text:
-                shown = {"passage": text} if step["outcome"] is CallOutcome.DONE else {}
+                shown = {"passage": text} if body["outcome"] == CallOutcome.DONE else {}
                 yield Lookup(shown=shown, known=TurnFacts(knowledge=(text,)))
         seen += [(name, args), *passages]
 
         lookup = _result_lookup(
-            name, args, step["details"], known, body["facts"], is_custom=name in custom
+            name, args, body.get("details", {}), known, body["facts"], is_custom=name in custom
         )
         if lookup is not None:
             yield lookup

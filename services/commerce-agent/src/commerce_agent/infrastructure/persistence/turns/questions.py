@@ -1,4 +1,4 @@
-"""The JSON form of open questions, and the part of a turn's snapshot that reads them."""
+"""The part of a turn's snapshot that reads the open questions."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -6,27 +6,15 @@ from datetime import datetime
 from typing import Any, Final
 from uuid import UUID
 
-from pydantic import TypeAdapter
-
 from commerce_agent.application.ports.turns.sent_questions import PendingRecap, SentQuestion
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
 from commerce_agent.domain.value_objects.orders.selling import Recap
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.questions import (
-    CancelQuestion,
     OpenQuestion,
     Question,
-    RegionQuestion,
 )
-
-_KINDS: Final[Mapping[type[OpenQuestion], str]] = {
-    Question: "recap",
-    CancelQuestion: "cancel",
-    RegionQuestion: "region",
-}
-_ADAPTERS: Final[Mapping[str, TypeAdapter[OpenQuestion]]] = {
-    kind: TypeAdapter(question_type) for question_type, kind in _KINDS.items()
-}
+from shared.persistence.mapping import from_stored
 
 MESSAGE_ORDER_SQL = "least({m}sent_at + interval '999 ms', greatest({m}sent_at, {m}received_at))"
 """The time by which a message is ordered among outbound messages.
@@ -35,7 +23,7 @@ WhatsApp timestamps have whole seconds, so the arrival time decides within that 
 """
 
 _SENT_REPLY: Final = """
-    SELECT max(s.ended_at) AS at, max(s.seq) AS seq, count(s.question) AS questions,
+    SELECT max(s.ended_at) AS at, max(s.seq) AS seq,
            array_agg(s.native_id) FILTER (WHERE s.media IS NULL) AS text_ids
     FROM sends s
     WHERE s.tenant_id = c.tenant_id AND s.reply_id = {reply} AND s.conversation_id = c.id
@@ -71,43 +59,16 @@ PENDING_RECAP_SQL: Final = f"""
     SELECT jsonb_build_object(
         'order', o.id, 'digest', o.shown_digest, 'reply', o.asked_in, 'note', o.note,
         'delivery', o.delivery->>'method', 'address', o.delivery->>'address',
-        'payment', o.payment_method, 'at', reply.at, 'shown_at', o.shown_at,
-        'unstored', CASE WHEN reply.questions = 0 THEN (
-            SELECT jsonb_build_object('native_id', b.native_id, 'body', b.body,
-                                      'followed_at', {_FOLLOWED_AT})
-            FROM sends b
-            WHERE b.tenant_id = o.tenant_id AND b.reply_id = o.asked_in AND b.body IS NOT NULL
-            ORDER BY b.choices IS NULL, b.seq DESC LIMIT 1) END)
+        'payment', o.payment_method, 'at', reply.at, 'shown_at', o.shown_at)
     FROM orders o, LATERAL ({_SENT_REPLY.format(reply="o.asked_in")}) AS reply
     WHERE o.tenant_id = c.tenant_id AND o.customer_id = c.customer_id AND o.status = 'draft'
 """  # noqa: S608 - constants
-"""The recap of the customer's basket.
-
-``unstored`` is its message if a release up to 0.4.0 sent it: the one with the buttons, or the last
-one of the reply, since 0.1.0 had no buttons.
-"""
-
-
-def question_to_json(question: OpenQuestion) -> dict[str, Any]:
-    kind = _KINDS[type(question)]
-    return {"kind": kind, **_ADAPTERS[kind].dump_python(question, mode="json")}
-
-
-def question_from_json(stored: Mapping[str, Any]) -> OpenQuestion:
-    return _ADAPTERS[stored["kind"]].validate_python(stored)
+"""The recap of the customer's basket."""
 
 
 def to_sent_questions(rows: Sequence[Mapping[str, Any]]) -> tuple[SentQuestion, ...]:
     """Map the result of `QUESTIONS_SQL`."""
-    return tuple(
-        _sent(
-            question_from_json(row["question"]),
-            row,
-            at=datetime.fromisoformat(row["at"]),
-            is_last=row["question"]["is_last"],
-        )
-        for row in rows
-    )
+    return tuple(map(_sent, rows))
 
 
 def to_pending_recap(row: Mapping[str, Any], questions: Sequence[SentQuestion]) -> PendingRecap:
@@ -126,9 +87,6 @@ def to_pending_recap(row: Mapping[str, Any], questions: Sequence[SentQuestion]) 
         payment_method=PaymentMethod(row["payment"]) if row["payment"] else None,
         shown_at=datetime.fromisoformat(row["shown_at"]),
     )
-    if unstored := row["unstored"]:
-        after_recap = unstored["body"].rpartition(f"*{question.recap.code}*")[2]
-        questions = (_sent(question, unstored, at=at, is_last="?" not in after_recap), *questions)
     for sent in questions:
         if isinstance(sent.question, Question) and sent.question == question:
             recap = replace(recap, native_ids=(*recap.native_ids, *sent.native_ids))
@@ -139,12 +97,12 @@ def to_pending_recap(row: Mapping[str, Any], questions: Sequence[SentQuestion]) 
     return recap
 
 
-def _sent(
-    question: OpenQuestion, row: Mapping[str, Any], *, at: datetime, is_last: bool
-) -> SentQuestion:
-    if not is_last:
+def _sent(row: Mapping[str, Any]) -> SentQuestion:
+    question = from_stored(OpenQuestion, row["question"])
+    at = datetime.fromisoformat(row["at"])
+    if not row["question"]["is_last"]:
         return SentQuestion(question=question, at=at, native_ids=(), superseded_at=at)
     followed_at = row["followed_at"] and datetime.fromisoformat(row["followed_at"])
-    parts = dict.fromkeys((row["native_id"], *(row.get("text_ids") or ())))  # a long recap is split
+    parts = dict.fromkeys((row["native_id"], *(row["text_ids"] or ())))  # a long recap is split
     native_ids = tuple(filter(None, parts))
     return SentQuestion(question=question, at=at, native_ids=native_ids, superseded_at=followed_at)

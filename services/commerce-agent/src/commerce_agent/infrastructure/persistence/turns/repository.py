@@ -22,7 +22,6 @@ from commerce_agent.infrastructure.persistence.base.repository import TenantStor
 from commerce_agent.infrastructure.persistence.tables import turn_steps, turns
 from commerce_agent.infrastructure.persistence.turns.journal_codec import (
     from_json,
-    handle_to_json,
     kind_of,
     to_json,
 )
@@ -37,12 +36,11 @@ MAX_HANDLES: Final = 1000
 
 _STEPS = """
     INSERT INTO turn_steps (tenant_id, turn_id, step, call, kind, name, body, result, lease_epoch,
-                            milliseconds, passages)
-    SELECT :tenant, :turn, s.step, s.call, s.kind, s.name, s.body, s.result, :epoch, s.milliseconds,
-           s.passages
+                            milliseconds)
+    SELECT :tenant, :turn, s.step, s.call, s.kind, s.name, s.body, s.result, :epoch, s.milliseconds
     FROM {held}jsonb_to_recordset(:steps) AS s (
         step integer, call integer, kind text, name text, body jsonb, result text,
-        milliseconds integer, passages jsonb)
+        milliseconds integer)
 """
 _MERGED_HANDLES = """(
     SELECT coalesce(jsonb_agg(each ORDER BY place), '[]') FROM (
@@ -288,7 +286,7 @@ def _storing(
 
 
 def _handle_params(handles: Sequence[AnyHandle]) -> dict[str, Any]:
-    return {"shown": [handle_to_json(handle) for handle in handles], "max_rows": MAX_HANDLES}
+    return {"shown": handles, "max_rows": MAX_HANDLES}
 
 
 def _step(entry: JournalEntry) -> dict[str, Any]:
@@ -301,17 +299,7 @@ def _step(entry: JournalEntry) -> dict[str, Any]:
         "body": to_json(step),
         "result": step.result if isinstance(step, ToolResultStep) else None,
         "milliseconds": step.milliseconds if isinstance(step, ModelResponseStep) else None,
-        "passages": _passages(step) or None,
     }
-
-
-def _passages(step: JournalStep) -> list[dict[str, str]]:
-    """They have their own column, because release 0.5.0 rejects unknown keys in the body."""
-    passages = step.passages if isinstance(step, ModelResponseStep) else ()
-    return [
-        {"entry_id": str(passage.entry_id), "title": passage.title, "text": passage.text}
-        for passage in passages
-    ]
 
 
 def _name(step: JournalStep) -> str | None:

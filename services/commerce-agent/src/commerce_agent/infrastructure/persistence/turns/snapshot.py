@@ -12,6 +12,7 @@ from commerce_agent.application.ports.conversations.message_store import (
     PendingMessage,
 )
 from commerce_agent.application.ports.turns.shop_agent import (
+    AnyHandle,
     CustomerInfo,
     HistoryMessage,
     ShopFeatures,
@@ -24,15 +25,14 @@ from commerce_agent.domain.services.inbound.auto_replies import AutoReply
 from commerce_agent.domain.services.text.message_text import as_typed, image_of_message, quote_line
 from commerce_agent.domain.services.turn_rules import LOOP_WINDOW
 from commerce_agent.domain.value_objects.catalogue.shown import shown_products
+from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import MessageId, TurnId
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.conversations.state import FOLLOWED_STATE_SQL
-from commerce_agent.infrastructure.persistence.delivery import to_delivery
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.tenants.repository import to_tenant
 from commerce_agent.infrastructure.persistence.turns.background import BACKGROUND_SQL, to_background
-from commerce_agent.infrastructure.persistence.turns.journal_codec import handle_from_json
 from commerce_agent.infrastructure.persistence.turns.questions import (
     MESSAGE_ORDER_SQL,
     PENDING_RECAP_SQL,
@@ -49,7 +49,7 @@ from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL
 from shared.channels.events import BROADCAST_LIST
 from shared.persistence.driver.prepared import Prepared, Record
-from shared.persistence.mapping import from_row
+from shared.persistence.mapping import from_row, from_stored
 from shared.persistence.tables import ACTIVITY
 
 _TURNS_WITHIN: Final = timedelta(hours=1)
@@ -206,7 +206,7 @@ class SqlTurnSnapshotReader(TenantStore):
                 name=row["customer_name"],
                 language=row["customer_language"],
                 has_address=row["has_address"],
-                last_delivery=to_delivery(row["last_delivery"]),
+                last_delivery=from_stored(Delivery | None, row["last_delivery"]),
                 has_price_list=row["has_price_list"],
                 has_phone=row["has_phone"],
                 note=row["note"],
@@ -214,7 +214,7 @@ class SqlTurnSnapshotReader(TenantStore):
             open_turn=_open_turn(row),
             waiting=tuple(_waiting(*each) for each in row["waiting"] or ()),
             history=None if row["stamp"] == known_stamp else _history(row["history"] or ()),
-            handles=tuple(handle_from_json(handle) for handle in row["handles"]),
+            handles=from_stored(tuple[AnyHandle, ...], row["handles"]),
             asked=to_pending_recap(row["asked"], questions) if row["asked"] else None,
             questions=questions,
         )

@@ -11,7 +11,7 @@ from commerce_agent.application.ports.payments.gateway import AccountRefused, Pr
 from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.ticket_queries import TicketFilter
-from commerce_agent.application.services.payments.escalations import OPENED_BY, issue_of
+from commerce_agent.application.services.payments.escalations import OPENED_BY
 from commerce_agent.domain.entities.payment import BadRefund, Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, TicketId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
@@ -120,7 +120,7 @@ async def ticket_actions(view: CurrentView, ticket_id: TicketId) -> Response:
     return view.fragment(
         "console/payments/ticket_actions.html",
         ticket=ticket,
-        issue=issue_of(ticket),
+        issue=ticket.issue if ticket.links.payment_id else None,
         overview=overview,
         payment=payment,
         may_refund=view.caller.has_right(Right.REFUND),

@@ -28,7 +28,6 @@ from commerce_agent.infrastructure.persistence.work.chats import (
     is_stranger,
 )
 from commerce_agent.infrastructure.persistence.work.kinds.expressions import (
-    has_cause,
     json_time,
     sql,
 )
@@ -113,7 +112,7 @@ CHATS: Final = WorkKind(
     badge="inbox",
     working_time=first_reply(TicketPriority.HIGH),
     needs_chats=True,
-    covers_tickets=has_cause("no_payment_account") & _HAS_MARKED_CHAT,
+    covers_tickets=tickets.c.issue.in_(("no_payment_account", "no_way_to_pay")) & _HAS_MARKED_CHAT,
 )
 
 STRANGERS: Final = WorkKind(

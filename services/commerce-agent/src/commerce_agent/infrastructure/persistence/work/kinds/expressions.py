@@ -2,7 +2,7 @@
 
 from typing import Any, Final
 
-from sqlalchemy import ColumnElement, DateTime, Grouping, cast, func, or_, select, text
+from sqlalchemy import ColumnElement, DateTime, Grouping, cast, func, select, text
 
 from commerce_agent.domain.events.ticket_events import TicketMoved
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED, TicketStatus
@@ -23,11 +23,6 @@ def of_order(table: Any, column: ColumnElement[Any]) -> ColumnElement[Any]:
     """Look up a column of the order that a row belongs to."""
     is_own = (orders.c.tenant_id == table.c.tenant_id) & (orders.c.id == table.c.order_id)
     return select(column).where(is_own).correlate(table).scalar_subquery()
-
-
-def has_cause(*causes: str) -> ColumnElement[bool]:
-    """Match tickets by the cause with which they were opened: the end of their source key."""
-    return or_(*(tickets.c.source_key.endswith(f" {each}", autoescape=True) for each in causes))
 
 
 IS_UNSOLVED: Final = tickets.c.status.in_(UNSOLVED)

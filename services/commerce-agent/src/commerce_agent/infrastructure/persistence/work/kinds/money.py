@@ -59,7 +59,6 @@ from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.work.kinds.expressions import (
     IS_UNSOLVED,
     TICKET_OPENED_AT,
-    has_cause,
     of_order,
     sql,
 )
@@ -132,7 +131,7 @@ PROOFS: Final = WorkKind(
     working_time=first_reply(TicketPriority.HIGH),
     alert=AlertKind.PAYMENT_PROOF,
     right=Right.CHECK_PROOFS,
-    covers_tickets=has_cause("proof_unchecked", "proof_unmatched", "proof_sold_out"),
+    covers_tickets=tickets.c.issue.in_(("proof_unchecked", "proof_unmatched", "proof_sold_out")),
 )
 
 _IS_PROOF_OF_LINE: Final = orders.c.proof_at.is_not(None) & (
@@ -276,7 +275,7 @@ REFUNDS: Final = WorkKind(
     right=Right.REFUND,
     covers_tickets=(tickets.c.opened_by == OPENED_BY)
     & tickets.c.payment_id.in_(_UNSETTLED_IDS)
-    & ~tickets.c.source_key.endswith(PaymentIssue.COUNTED_TWICE.value),
+    & (tickets.c.issue != PaymentIssue.COUNTED_TWICE.value),
 )
 
 DEBTS: Final = WorkKind(
@@ -300,7 +299,7 @@ DEBTS: Final = WorkKind(
     list_url="/console/payments?tab=owed&overdue=true",
     right=Right.MANAGE_ORDERS,
     keeps_customer_waiting=False,
-    covers_tickets=has_cause("rest_overdue"),
+    covers_tickets=tickets.c.issue == "rest_overdue",
 )
 
 _OLDEST_OF_EACH_COURIER: Final = (

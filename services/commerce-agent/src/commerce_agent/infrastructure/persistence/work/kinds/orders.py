@@ -29,7 +29,6 @@ from commerce_agent.infrastructure.persistence.returns.tables import WAITS_FOR_S
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from commerce_agent.infrastructure.persistence.work.kinds.expressions import (
     IS_UNSOLVED,
-    has_cause,
     json_time,
     of_order,
     sql,
@@ -78,7 +77,7 @@ REQUESTS: Final = WorkKind(
     badge="orders",
     working_time=first_reply(TicketPriority.HIGH),
     right=Right.MANAGE_ORDERS,
-    covers_tickets=has_cause("correction_requested"),
+    covers_tickets=tickets.c.issue.in_(("correction_requested", "cancellation_requested")),
 )
 
 
@@ -89,7 +88,7 @@ def _waits_in_packing(which: PackingFilter) -> ColumnElement[bool]:
 
 
 _WAITING_IDS: Final = waiting_orders(TENANT, PackingFilter()).with_only_columns(orders.c.id)
-_IS_BOOKING_TICKET: Final = has_cause(*ENDED_BOOKING_PROBLEMS)
+_IS_BOOKING_TICKET: Final = tickets.c.issue.in_([p.ticket_issue for p in ENDED_BOOKING_PROBLEMS])
 _BOOKING_TICKETS: Final = select(tickets.c.order_id).where(
     tickets.c.tenant_id == TENANT, tickets.c.order_id.is_not(None), IS_UNSOLVED, _IS_BOOKING_TICKET
 )

@@ -6,7 +6,7 @@ from typing import Any, Final
 from sqlalchemy import Boolean, ColumnElement, Select, case, func, literal_column, or_
 
 from commerce_agent.application.services.tickets.ticket_service import AI
-from commerce_agent.domain.entities.model_health import MODEL_TICKET
+from commerce_agent.domain.entities.model_health import FAILURE_TICKET, OUTAGE_TICKET
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.infrastructure.persistence.conversations.trial import not_test_customer
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
@@ -42,7 +42,7 @@ def _uncovered(
         is_test=~literal_column(f"({not_test_customer('tickets')})", Boolean),
         alerts=case(
             # The health problem, or the hand-over of the chat, has the alert.
-            (tickets.c.source_key.startswith(MODEL_TICKET), Alerts.NONE.sql),
+            (tickets.c.issue.in_((OUTAGE_TICKET, FAILURE_TICKET)), Alerts.NONE.sql),
             (tickets.c.system_text["code"].astext == "no_way_to_pay", Alerts.OVERDUE.sql),
             (sql(IS_AUTOMATIC), Alerts.OPENED_AND_OVERDUE.sql),
             else_=Alerts.OVERDUE.sql,
