@@ -32,7 +32,6 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Discount, Percent, TaxRule
 from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashBookQueries
 from shared.kernel.clock import utc_now
-from shared.kernel.exact import exact
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 from tests.support import rows
@@ -254,7 +253,7 @@ class Steps:
         return costs
 
     def unit_cost(self, row):
-        return None if row["cost"] is None else exact(row["cost"]) * self.goods.steps(row["sku"])
+        return None if row["cost"] is None else Fraction(row["cost"]) * self.goods.steps(row["sku"])
 
     async def unit_costs(self):
         """Return the cost that each order has for a whole unit of each of its SKUs."""

@@ -50,7 +50,6 @@ from commerce_agent.infrastructure.persistence.bank_lines.comparisons import (
 )
 from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashBookQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
-from shared.kernel.exact import exact
 from tests.support.audit.auditor import audit_connection
 from tests.support.commerce.payments.methods import shop as shop
 from tests.support.money.account_steps import OWN_ACCOUNTS
@@ -168,11 +167,11 @@ async def check_difference_to_the_bank(steps):
 async def check_stock(shop, model):
     on_hand, reserved = model.stock()
     rows = await shop.db.fetch("SELECT * FROM variants WHERE sku = ANY($1)", list(SKUS))
-    found = {row["sku"]: (exact(row["on_hand"]), exact(row["reserved"])) for row in rows}
+    found = {row["sku"]: (Fraction(row["on_hand"]), Fraction(row["reserved"])) for row in rows}
     steps = model.terms.goods.steps
     assert found == {sku: (on_hand[sku] * steps(sku), reserved[sku] * steps(sku)) for sku in SKUS}
     for row in (row for row in rows if row["cost"] is not None):
-        assert exact(row["cost"]) * steps(row["sku"]) % 1 == 0, row
+        assert Fraction(row["cost"]) * steps(row["sku"]) % 1 == 0, row
 
 
 async def read_taxes(shop, model):
