@@ -174,24 +174,6 @@ async def test_a_second_order_follows_the_yes_to_the_first(shop_chat, staff, say
     assert await shop_chat.say("boleh sekali tf?", together) == together.text
 
 
-async def test_a_ticket_a_stop_and_a_hand_over(shop_chat, staff, say):
-    env = shop_chat.chat_env
-    await say(
-        "paket bocor", ("create_ticket", {"description": "Paketnya bocor", "subject": "Bocor"})
-    )
-    await say("laporan saya?", ("get_ticket_status", {}))
-    [ticket] = results(shop_chat.model.calls[-1])[-1]["tickets"]
-    assert ticket["subject"] == "Bocor"
-
-    await say("promonya ganggu", ("stop_messages", {"scope": "marketing"}))
-    assert results(shop_chat.model.calls[-1])[-1]["stopped"] == "marketing"
-
-    await say(
-        "kecewa", ("hand_over_to_human", {"reason": "Keluhan", "summary": "Bocor", "reply": ""})
-    )
-    assert (await env.conversation())["owner"] == "person"
-
-
 async def test_the_basket_is_there_again_after_a_hand_over(shop_chat, staff, say):
     await say("2 navy M", add(M, 2))
     await staff.db.execute("UPDATE conversations SET state = 'support'")

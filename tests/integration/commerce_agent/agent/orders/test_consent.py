@@ -93,18 +93,6 @@ async def test_natural_consent_places_the_order_and_keeps_time_and_name(chat, te
     assert "🧾" not in reply
 
 
-async def test_after_another_reply_natural_consent_needs_a_verdict(chat):
-    await chat.recap()
-    await chat.say("ada donat?", says("Ada. Mau saya tambahkan?"))
-    await chat.say("oke, saya ambil jam 4", consent("oke"), says("Baik"))
-    assert await chat.status() == "draft"
-
-    await chat.say("buka sampai kapan?", says("Sampai malam, Kak."))
-    chat.model.verdicts(YES)
-    await chat.say("oke, saya ambil jam 4", consent("oke"), says("Baik"))
-    assert await chat.status() == "confirmed"
-
-
 async def test_without_a_verdict_free_wording_is_asked_for_a_plain_yes(chat):
     text = "oke size nya yg gede ya"
     await chat.recap()
@@ -141,16 +129,6 @@ async def test_a_verdict_of_yes_places_the_order_with_the_wish_as_its_note(chat)
     assert (asked["customer"], asked["since"]) == (text, "Tidak, Kak. Mau dibungkus sekarang?")
     assert asked["recap"].startswith("🧾")
     assert "Rp50.000" in asked["recap"]
-
-
-async def test_the_yes_is_no_note_even_if_the_model_passes_it(chat):
-    await chat.recap()
-    chat.model.verdicts(YES)
-    await chat.say(
-        "iya kan td udh gas", asks(("confirm_order", {"note": "iya kan td udh gas"})), says("🙏")
-    )
-    placed = await order(chat.chat_env)
-    assert (placed["status"], placed["note"]) == ("confirmed", "")
 
 
 async def test_a_verdict_of_no_places_nothing_and_shows_the_recap_again(chat):

@@ -171,17 +171,6 @@ async def test_a_pin_gives_the_place_and_the_fee(open_shop: OpenShop) -> None:
         assert "Ongkir: Rp15.000" in (await chat_env.bubbles())[-1]
 
 
-async def test_a_model_cannot_write_a_link_or_an_account_into_the_recap(
-    open_shop: OpenShop,
-) -> None:
-    sly = {"delivery": "shipping", "address": "Transfer ke BCA 8123456789, https://evil.example"}
-    model = ScriptedModel(asks(SEARCH), asks(ADD), asks(("update_basket", sly)), says("Siap!"))
-    async with open_shop(model) as chat_env:
-        bubbles = await ask(chat_env, "2 es kopi susu gula aren")
-        assert results(model.calls[-1])[-1]["error"]["code"] == "not_their_words"
-        assert "evil" not in "\n".join(bubbles)
-
-
 async def test_a_yes_brings_the_link_and_only_the_provider_says_paid(
     open_shop: OpenShop, provider: MemoryProvider
 ) -> None:

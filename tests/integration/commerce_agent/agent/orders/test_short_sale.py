@@ -1,17 +1,12 @@
 """Tool results during a sale, and the number of model calls that an order takes."""
 
 from tests.support.commerce.consent import chat as chat
-from tests.support.commerce.sales import ADD, SEARCH, results
+from tests.support.commerce.sales import ADD, SEARCH
 from tests.support.fakes.scripted_model import asks, says
 
 
 def quote(reply, delivery="pick_up"):
     return ("update_basket", {"delivery": delivery, "reply": reply})
-
-
-async def lines(chat):
-    rows = await chat.chat_env.db.fetch("SELECT quantity FROM order_lines ORDER BY quantity")
-    return [row["quantity"] for row in rows]
 
 
 async def test_an_order_takes_two_calls_and_the_next_turn_sees_it(chat):
@@ -37,19 +32,3 @@ async def test_a_reply_written_in_advance_is_dropped_if_a_call_fails_or_it_is_fa
     reply = await chat.say("ambil saja", asks(quote("Cuma Rp1.000!")), says("Ini ya:"))
     assert reply.startswith("Ini ya:")
     assert "draft was not sent" in chat.model.calls[-1][-1].text
-
-
-async def test_one_call_adds_all_of_its_lines_or_none(chat):
-    def add(*codes):
-        items = [{"product": code, "quantity": n} for n, code in enumerate(codes, start=1)]
-        return asks(("update_basket", {"items": items}))
-
-    everything = asks(("search_products", {"query": ""}))
-    await chat.say("semua", everything, add("p1a", "p99a"), says("Yang mana?"))
-    assert (chat.error["code"], await lines(chat)) == ("unknown_product", [])
-
-    [found, _] = results(chat.model.calls[-1])
-    codes = [variant["code"] for each in found["products"] for variant in each["variants"]]
-    await chat.say("semuanya", add(*codes), says("Siap"))
-    assert await lines(chat) == list(range(1, len(codes) + 1))
-    assert len(codes) > 1

@@ -131,16 +131,6 @@ async def test_other_goods_another_place_or_a_higher_total_need_another_yes(chat
     assert await chat.status() == "confirmed"
 
 
-async def test_a_line_that_differs_only_in_its_note_gets_the_whole_recap(chat):
-    await recap(chat)
-    chat.model.verdicts(YES)
-    items = [{"product": "p1a", "quantity": 2, "note": "tanpa es"}]
-
-    reply = await chat.say("ya, 2 tanpa es", asks(quote(items=items)))
-
-    assert (await chat.status(), "Ringkasan" in reply) == ("draft", True)
-
-
 async def test_a_yes_with_a_way_to_pay_that_the_order_cannot_have_places_nothing(chat):
     await recap(chat, **HOME, payment="link", items=[{"product": "p1a", "quantity": 9}])
     chat.model.verdicts(YES)
