@@ -27,7 +27,7 @@ OPENAI_JS := .tools/openai-js/.installed-$(OPENAI_JS_VERSION)-$(ZOD_VERSION)
 # testpaths in pyproject.toml. Without cached bytecode, every process that a test starts would
 # compile its imports again.
 PYTEST_WORKERS = 3
-PYTEST = env -u PYTHONDONTWRITEBYTECODE $(BIN)/pytest -n $(PYTEST_WORKERS) --dist loadfile --no-loadscope-reorder
+PYTEST = env -u PYTHONDONTWRITEBYTECODE $(BIN)/pytest --workers $(PYTEST_WORKERS)
 
 .PHONY: help setup run deploy rollback restore go-live deploy-check test test-changed test-all test-long test-live screenshots scenarios fault mutants bench check check-types check-rest format docs images-check lock
 
@@ -81,7 +81,7 @@ scenarios: $(ENVIRONMENT) ## Play every conversation of tests/scenarios; ARGS="-
 	$(BIN)/ai-platform scenarios run tests/scenarios $(ARGS)
 
 fault: $(ENVIRONMENT) ## Run every fault test, the long ones too; ARGS="--fault-seed 7" repeats a schedule
-	$(BIN)/pytest -n 3 --dist loadgroup --tb native -m "" $(or $(TESTS),tests/fault tests/e2e/ai_platform/test_up.py) $(ARGS)
+	$(BIN)/pytest --workers 3 --split-modules --tb native -m "" $(or $(TESTS),tests/fault tests/e2e/ai_platform/test_up.py) $(ARGS)
 
 mutants: $(ENVIRONMENT) ## Plant faults in scratch copies and see that the tests catch each one
 	$(BIN)/python -m tests.mutants $(ARGS)

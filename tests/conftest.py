@@ -1,5 +1,6 @@
 """Fixtures for all tests. Servers are started once per test process and shared."""
 
+import multiprocessing
 import os
 import random
 import sys
@@ -8,7 +9,7 @@ from copy import deepcopy
 from datetime import datetime
 from functools import cache, partial
 from pathlib import Path
-from typing import Any
+from zlib import crc32
 
 import pytest
 import pytest_asyncio
@@ -36,6 +37,8 @@ _QUICK_FOLDERS = ("tests/compat/", "tests/unit/")
 _QUICK_SELECTION = "quick and not whole"
 _SLOW_SELECTION = "not quick and not whole"
 """The ``-m`` of CI's two passes."""
+_IN_EVERY_SHARE = ("tests/upgrade/test_migrations.py", "tests/upgrade/test_upgrade.py")
+"""Each share runs on another version of PostgreSQL, and the migrations must pass on all."""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -44,6 +47,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         type=int,
         help="repeat the schedule of faults that printed this seed (not the interleaving)",
     )
+    parser.addoption("--share", metavar="K/N", help="run only the Kth of N shares of the modules")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -60,27 +64,23 @@ def pytest_configure(config: pytest.Config) -> None:
             ),
         ]
     )
-    told = getattr(config, "workerinput", {})  # all of xdist's workers follow one seed
-    if not told:
-        config.add_cleanup(make_template_cache().cleanup)
+    config.add_cleanup(make_template_cache().cleanup)
     if config.option.fault_seed is None:
-        config.option.fault_seed = told.get(
-            "fault_seed", random.SystemRandom().randrange(1_000_000)
-        )
-
-
-@pytest.hookimpl(optionalhook=True)
-def pytest_configure_node(node: Any) -> None:
-    node.workerinput["fault_seed"] = node.config.option.fault_seed
+        config.option.fault_seed = random.SystemRandom().randrange(1_000_000)
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Import no module that lacks the selected kind of tests, the quick ones or the others."""
-    selection = config.option.markexpr
-    is_one_pass = selection in (_QUICK_SELECTION, _SLOW_SELECTION)
-    if not is_one_pass or not collection_path.match("test_*.py"):
+    """Import no module of another share, or without the selected kind of tests, quick or slow."""
+    if not collection_path.match("test_*.py"):
         return None
     path = collection_path.relative_to(config.rootpath).as_posix()
+    if config.option.share and path not in _IN_EVERY_SHARE:
+        number, count = map(int, config.option.share.split("/"))
+        if crc32(path.encode()) % count != number - 1:
+            return True
+    selection = config.option.markexpr
+    if selection not in (_QUICK_SELECTION, _SLOW_SELECTION):
+        return None
     if selection == _QUICK_SELECTION:
         is_needed = path.startswith(_QUICK_FOLDERS) or b"mark.quick" in collection_path.read_bytes()
     else:
@@ -119,8 +119,8 @@ def _is_slow(item: pytest.Item) -> bool:
 
 
 def pytest_runtest_logreport(report: pytest.TestReport) -> None:
-    """Print a worker's failure at once, because a run that is cut off prints no summary."""
-    if report.failed and hasattr(report, "node"):
+    """Print a failure at once, because a run that is cut off prints no summary."""
+    if report.failed and os.environ.get("CI") and multiprocessing.parent_process() is None:
         sys.stdout.write(f"\nFailed: {report.nodeid}\n{report.longreprtext[-1000:]}\n")
         sys.stdout.flush()
 

@@ -1,5 +1,5 @@
-# `make check` and `make test-all` on every supported PostgreSQL. Tests that kill a server start one
-# of their own, hence the packages.
+# Four jobs share the tests, each on another PostgreSQL, and all run the migrations. Tests that kill
+# a server start one of their own, hence the packages.
 name: checks
 
 on:
@@ -19,11 +19,15 @@ jobs:
   checks:
     name: PostgreSQL ${{ matrix.postgres }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        postgres: ["15", "16", "17", "18"]
+        include:
+          - { postgres: "15", share: 1/4 }
+          - { postgres: "16", share: 2/4 }
+          - { postgres: "17", share: 3/4 }
+          - { postgres: "18", share: 4/4 }
     services:
       postgres:
         image: postgres:${{ matrix.postgres }}
@@ -47,7 +51,6 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
-          fetch-depth: 0 # tests/upgrade runs the previous release
       - uses: actions/setup-python@e797f83bcb11b83ae66e0230d6156d7c80228e7c # v6.0.0
         with:
           python-version-file: .python-version
@@ -56,9 +59,12 @@ jobs:
           node-version: 26
           package-manager-cache: false
       - run: make setup
-      - run: make check
-      - run: make docs
+      - run: make check docs
+        if: matrix.share == '1/4'
       - run: npx --yes dclint@3.1.0 --config infra/docker/dclint.yml docker-compose.yml
+        if: matrix.share == '1/4'
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends rabbitmq-server pgbouncer chromium-browser fonts-noto-core fonts-noto-color-emoji
-      - run: make test-all ARGS=--junitxml=junit.xml
+      - run: make test-all ARGS="--share $SHARE --junitxml=junit.xml"
+        env:
+          SHARE: ${{ matrix.share }}
       - run: .venv/bin/python .ci/durations.py junit.xml

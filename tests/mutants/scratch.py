@@ -19,8 +19,7 @@ _COPIED = ("shared", "services", "cli", "tests", "pyproject.toml")
 _TIMEOUT_SECONDS = 300.0
 """Seconds for the tests of one mutant; running out of it is no catch."""
 _PLUGINS = (
-    "-p", "pytest_asyncio.plugin", "-p", "pytest_timeout", "-p", "xdist.plugin",
-    "-p", "tests.mutants.inside",
+    "-p", "pytest_asyncio.plugin", "-p", "pytest_timeout", "-p", "tests.mutants.inside",
 )  # fmt: skip
 """All that these tests need: others, which load themselves, would cost more than the tests."""
 _ASSERTIONS = ("AssertionError", "assert ", f"Failed: {DID_NOT_RAISE}")
@@ -81,9 +80,8 @@ def plant(mutant: Mutant, tree: Path) -> None:
 async def run(tree: Path, tests: Sequence[str], *, database: str, workers: int = 1) -> Run:
     """Run these tests in the copy, with its packages before the installed ones."""
     report = tree / "junit.xml"
-    spread = ("-n", str(workers), "--dist", "loadfile") if workers > 1 else ()
     process = await asyncio.create_subprocess_exec(
-        sys.executable, "-m", "pytest", *tests, "-q", "--tb=long", "-m", "", *spread,
+        sys.executable, "-m", "pytest", *tests, "-q", "--tb=long", "-m", "", f"--workers={workers}",
         *_PLUGINS, f"--junitxml={report}",
         cwd=tree,
         env=_environment(tree, database),

@@ -52,8 +52,8 @@ async def test_comes_next():
 def test_each_kind_of_hang_fails_only_its_own_test(tmp_path):
     (tmp_path / "test_it.py").write_text(TESTS)
     report = tmp_path / "report.xml"
-    plugins = ("-p", "pytest_asyncio.plugin", "-p", "pytest_timeout", "-p", "xdist.plugin")
-    options = ("-c", ROOT / "pyproject.toml", "-n", "1", f"--junitxml={report}")
+    plugins = ("-p", "pytest_asyncio.plugin", "-p", "pytest_timeout")
+    options = ("-c", ROOT / "pyproject.toml", "--workers=2", f"--junitxml={report}")
     run = subprocess.run(
         [sys.executable, "-m", "pytest", *plugins, *options, tmp_path / "test_it.py"],
         env=os.environ | {"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},

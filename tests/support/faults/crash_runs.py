@@ -40,6 +40,7 @@ from tests.support.servers.postgres import PostgresForTests, TestDatabase, plain
 from tests.support.servers.rabbitmq import RabbitForTests
 from tests.support.servers.stack import Shop, Stack
 from tests.support.waiting import until
+from tests.support.workers import WORKER
 
 SERVICES = ("gateway", "commerce-agent", "messenger")
 SETTINGS = {
@@ -57,7 +58,7 @@ BOUNDS = Bounds(lease=timedelta(seconds=2), sweep=timedelta(seconds=1))
 STANDSTILL = 3.5
 """Seconds: past every lease and the sweep after it and past the longest call, which is half of what
 an unclear send waits, and less than that wait."""
-_AT_ONCE = 12 // int(os.environ.get("PYTEST_XDIST_WORKER_COUNT", "2"))
+_AT_ONCE = 12
 """Runs mostly wait; together they keep two cores busy without starving a lease of two seconds."""
 _CROWDED = 4 * (os.cpu_count() or 1)
 """Processes that want to run at one moment: where there are more, the next run waits a little."""
@@ -132,7 +133,7 @@ class Laboratory:
     environment: Mapping[str, str]
     rabbit: RabbitForTests | None = None
     """Carries the hints of all runs, each on queues of its own."""
-    places: Places = field(default_factory=lambda: Places(_AT_ONCE))
+    places: Places = field(default_factory=lambda: Places(_AT_ONCE // max(2, WORKER.count)))
     """For the runs that go on at once."""
     _numbers: itertools.count[int] = field(default_factory=itertools.count)
 

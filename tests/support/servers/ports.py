@@ -6,20 +6,19 @@ process has a share of its own.
 """
 
 import itertools
-import os
 import random
 import socket
 
-_WORKER = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw"))
-_WORKERS = int(os.environ.get("PYTEST_XDIST_WORKER_COUNT", "1"))
-_OURS = range(10_000 + _WORKER, 32_000, _WORKERS)
+from tests.support.workers import WORKER
+
+_ALL = range(10_000, 32_000)
 """Below those that the kernel gives away by itself."""
-_ports = itertools.cycle(random.SystemRandom().sample(_OURS, len(_OURS)))
+_ports = itertools.cycle(random.SystemRandom().sample(_ALL, len(_ALL)))
 
 
 def free_port() -> int:
     """One that is still free when the service that was killed on it starts again."""
-    return next(filter(_is_free, _ports))
+    return next(port for port in _ports if port % WORKER.count == WORKER.number and _is_free(port))
 
 
 def is_listening(port: int) -> bool:
