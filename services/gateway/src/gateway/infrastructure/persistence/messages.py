@@ -7,8 +7,8 @@ from uuid import UUID
 from sqlalchemy import select, text
 
 from commerce_agent.domain.value_objects.ids import ReplyId
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from shared.kernel.ids import ConversationId, TenantId
-from shared.persistence.database import Database
 from shared.persistence.tables import sends
 from shared.persistence.unit_of_work import Transaction
 
@@ -24,10 +24,7 @@ _FILE = text(
 )
 
 
-class SqlMessageFiles:
-    def __init__(self, database: Database) -> None:
-        self._database = database
-
+class SqlMessageFiles(SqlQueries):
     async def find(
         self, tenant_id: TenantId, conversation_id: ConversationId, message: UUID
     ) -> Mapping[str, Any] | None:
@@ -37,10 +34,7 @@ class SqlMessageFiles:
         return found
 
 
-class SqlReplyTraceReader:
-    def __init__(self, database: Database) -> None:
-        self._database = database
-
+class SqlReplyTraceReader(SqlQueries):
     async def find(
         self, tenant_id: TenantId, conversation_id: ConversationId, part_id: UUID
     ) -> ReplyId | None:

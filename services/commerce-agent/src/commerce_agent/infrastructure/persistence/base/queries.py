@@ -7,6 +7,7 @@ from sqlalchemy import ColumnElement, Executable, Result, RowMapping, Select
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
@@ -36,3 +37,11 @@ class SqlQueries:
         """Read one page with `select_page`."""
         async with Transaction(self._database, tenant_id) as tx:
             return await select_page(tx.connection, query, limit, cursor, **key)
+
+
+class ViewerQueries(SqlQueries):
+    """Base class for reads that apply a viewer's visibility filter."""
+
+    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
+        super().__init__(database)
+        self._visibility = visibility

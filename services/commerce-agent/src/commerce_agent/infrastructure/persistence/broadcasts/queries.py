@@ -31,7 +31,6 @@ from commerce_agent.infrastructure.persistence.broadcasts.tables import broadcas
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.mapping import from_row
-from shared.persistence.unit_of_work import Transaction
 
 _COUNTS: Final = text(
     f"""
@@ -170,9 +169,8 @@ class SqlBroadcastQueries(SqlQueries):
     async def _fetch(
         self, tenant_id: TenantId, statement: Executable, **values: Any
     ) -> Sequence[RowMapping]:
-        async with Transaction(self._database, tenant_id) as tx:
-            found = await tx.connection.execute(statement, {"tenant": tenant_id, **values})
-            return found.mappings().all()
+        found = await self._execute(tenant_id, statement, {"tenant": tenant_id, **values})
+        return found.mappings().all()
 
 
 def _progress(counts: Sequence[RowMapping]) -> BroadcastProgress:

@@ -16,7 +16,6 @@ from shared.channels.events import BROADCAST_LIST
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.mapping import from_row
 from shared.persistence.tables import channels
-from shared.persistence.unit_of_work import Transaction
 
 _MAX_SEARCHED_MESSAGES = 1000
 
@@ -54,14 +53,12 @@ class SqlChannelQueries(SqlQueries):
         return _to_row(row)
 
     async def traffic(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelTraffic:
-        async with Transaction(self._database, tenant_id) as tx:
-            values = {"tenant": tenant_id, "channel": channel_id}
-            row = (await tx.connection.execute(_TRAFFIC, values)).one()
+        values = {"tenant": tenant_id, "channel": channel_id}
+        row = (await self._execute(tenant_id, _TRAFFIC, values)).one()
         return ChannelTraffic(has_received=row.has_received, has_delivered=row.has_delivered)
 
     async def own_chats(self, tenant_id: TenantId) -> Sequence[OwnChat]:
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(_OWN_CHATS, {"tenant": tenant_id})
+        rows = await self._execute(tenant_id, _OWN_CHATS, {"tenant": tenant_id})
         return [OwnChat(customer_id=row.customer_id, phone=row.phone) for row in rows]
 
     async def likely_auto_replies(

@@ -16,13 +16,12 @@ from commerce_agent.application.queries.conversation_queries import (
 from commerce_agent.domain.entities.note import Note, NoteNotFound
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
-from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
+from commerce_agent.infrastructure.persistence.base.queries import ViewerQueries
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
     TenantStore,
 )
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.filters import (
     filter_condition,
     search_sql,
@@ -30,7 +29,6 @@ from commerce_agent.infrastructure.persistence.conversations.filters import (
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes, participants
 from commerce_agent.infrastructure.persistence.inbound import unprocessed
 from shared.kernel.ids import ConversationId, TenantId
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import NOW
 from shared.persistence.unit_of_work import Transaction
@@ -40,12 +38,8 @@ _COUNT = """(SELECT count(*) FROM (
     WHERE tenant_id = :tenant AND {which} LIMIT {most}) AS capped)"""
 
 
-class SqlInboxQueries(SqlQueries):
+class SqlInboxQueries(ViewerQueries):
     """Counts the conversations that the viewer may see, each count up to `MAX_COUNT`."""
-
-    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
-        super().__init__(database)
-        self._visibility = visibility
 
     async def counts(
         self, tenant_id: TenantId, which: ConversationFilter, member_id: UserId | None

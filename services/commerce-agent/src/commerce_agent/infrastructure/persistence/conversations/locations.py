@@ -12,7 +12,6 @@ from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.value_objects.delivery import BadLocation, Location
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from shared.kernel.ids import ConversationId, TenantId
-from shared.persistence.unit_of_work import Transaction
 
 _RECENT: Final = text(
     """
@@ -28,11 +27,10 @@ class SqlLocationFinder(SqlQueries):
     """SQL implementation of `LocationFinder`."""
 
     async def recent(self, tenant_id: TenantId, conversation_id: ConversationId) -> list[ChatPart]:
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(
-                _RECENT, {"tenant": tenant_id, "conversation": conversation_id}
-            )
-            groups = groupby(rows.all()[::-1], lambda row: (row.answered_by, row.answered_how))
+        rows = await self._execute(
+            tenant_id, _RECENT, {"tenant": tenant_id, "conversation": conversation_id}
+        )
+        groups = groupby(rows.all()[::-1], lambda row: (row.answered_by, row.answered_how))
         messages = ((turn, row) for turn, (_, group) in enumerate(groups) for row in group)
         return [each for turn, row in messages for each in _parts(turn, row.body, row.content)]
 

@@ -12,11 +12,9 @@ from commerce_agent.application.queries.page import Page, Paging, parse_timestam
 from commerce_agent.domain.entities.follow_up import FollowUpNotFound
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import FollowUpId
-from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.base.queries import ViewerQueries
 from commerce_agent.infrastructure.persistence.follow_ups.tables import IS_OPEN
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 
 _SELECT: Final = """
     SELECT f.id, f.conversation_id, f.kind, f.text, f.author, f.is_unconditional, f.order_id,
@@ -49,12 +47,8 @@ _CONDITIONS: Final = {
 """The condition that each parameter adds."""
 
 
-class SqlFollowUpQueries(SqlQueries):
+class SqlFollowUpQueries(ViewerQueries):
     """Reads the follow-ups of the conversations that the caller may see."""
-
-    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
-        super().__init__(database)
-        self._visibility = visibility
 
     async def get(self, tenant_id: TenantId, follow_up_id: FollowUpId) -> FollowUpRow:
         """Raises `FollowUpNotFound`."""

@@ -10,8 +10,7 @@ from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.label import AppliedBy, Label, LabelNotFound
 from commerce_agent.domain.entities.quick_reply import QuickReply, QuickReplyNotFound
 from commerce_agent.domain.value_objects.ids import LabelId, QuickReplyId
-from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.base.queries import ViewerQueries
 from commerce_agent.infrastructure.persistence.helpdesk.label_repository import to_label
 from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository import to_quick_reply
 from commerce_agent.infrastructure.persistence.helpdesk.tables import (
@@ -20,7 +19,6 @@ from commerce_agent.infrastructure.persistence.helpdesk.tables import (
     quick_replies,
 )
 from shared.kernel.ids import ConversationId, TenantId
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 
 _APPLIED_LABELS = """
@@ -35,12 +33,8 @@ _APPLIED_LABELS = """
 """
 
 
-class SqlHelpdeskQueries(SqlQueries):
+class SqlHelpdeskQueries(ViewerQueries):
     """Reads labels and quick replies. Hidden conversations are not found or counted."""
-
-    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
-        super().__init__(database)
-        self._visibility = visibility
 
     async def label(self, tenant_id: TenantId, label_id: LabelId) -> Label:
         """Raises `LabelNotFound`."""

@@ -16,8 +16,7 @@ from commerce_agent.domain.entities.proposals.proposal import Proposal, Proposal
 from commerce_agent.domain.services.inbound.auto_replies import GUESS_PERIOD
 from commerce_agent.domain.services.text.message_text import transcript_of
 from commerce_agent.domain.value_objects.ai_mode import AiMode
-from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
-from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.base.queries import ViewerQueries
 from commerce_agent.infrastructure.persistence.conversations.messages import IS_GUESSED_REPLY
 from commerce_agent.infrastructure.persistence.model_health.store import SqlModelHealthStore
 from commerce_agent.infrastructure.persistence.proposals.file_readings import select_unread
@@ -33,7 +32,6 @@ from commerce_agent.infrastructure.persistence.proposals.tables import (
 )
 from commerce_agent.infrastructure.persistence.tables import conversations, customers, messages
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.tables import channels, model_health, sends, tenants
 from shared.persistence.unit_of_work import Transaction
@@ -119,12 +117,8 @@ class UnrecordedSales:
     unread_chats: int
 
 
-class SqlProposalQueries(SqlQueries):
+class SqlProposalQueries(ViewerQueries):
     """Reads the proposals of the chats that the viewer may see."""
-
-    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
-        super().__init__(database)
-        self._visibility = visibility
 
     async def list(
         self,

@@ -235,8 +235,7 @@ class SqlReportTotals(SqlQueries):
             columns.span == "day",
             columns.day.between(period.first, period.last),
         )
-        async with Transaction(self._database, tenant_id) as tx:
-            return [DayTotal(*row) for row in await tx.connection.execute(query)]
+        return [DayTotal(*row) for row in await self._execute(tenant_id, query)]
 
     async def usage_by_day(
         self, tenant_id: TenantId, period: Period, *, with_jobs: bool = True
@@ -341,8 +340,7 @@ class SqlReportTotals(SqlQueries):
             "keys": keys,
             "limit": limit,
         }
-        async with Transaction(self._database, tenant_id) as tx:
-            return {row.key: row.value for row in await tx.connection.execute(_BY_KEY, values)}
+        return {row.key: row.value for row in await self._execute(tenant_id, _BY_KEY, values)}
 
     async def units_by_key(
         self,
@@ -354,8 +352,7 @@ class SqlReportTotals(SqlQueries):
         keys: Sequence[str] | None = None,
     ) -> dict[str, Decimal]:
         values = {"tenant": tenant_id, "metric": metric, "keys": keys, "limit": limit}
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(_UNITS_BY_KEY, period_parts(period) | values)
+        rows = await self._execute(tenant_id, _UNITS_BY_KEY, period_parts(period) | values)
         return {key: Decimal(value) / MAX_STEPS for key, value in rows if value}
 
     async def by_axis(
@@ -363,8 +360,7 @@ class SqlReportTotals(SqlQueries):
     ) -> Sequence[AxisTotal]:
         values = period_parts(period) | {"tenant": tenant_id, "limit": limit}
         values["metric"] = Metric.VARIANT_UNITS
-        async with Transaction(self._database, tenant_id) as tx:
-            return [AxisTotal(*row) for row in await tx.connection.execute(_BY_AXIS, values)]
+        return [AxisTotal(*row) for row in await self._execute(tenant_id, _BY_AXIS, values)]
 
     async def booked(self, tenant_id: TenantId, period: Period, zone: str) -> Sequence[OrderId]:
         query = booked_orders(tenant_id, *bounds(period, zone))

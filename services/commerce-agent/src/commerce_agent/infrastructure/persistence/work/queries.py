@@ -21,7 +21,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.conversation_queries import MAX_COUNT
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
-from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
+from commerce_agent.infrastructure.persistence.base.queries import ViewerQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.proposals.tables import IS_UNCONFIRMED, proposals
 from commerce_agent.infrastructure.persistence.tables import conversations
@@ -30,7 +30,6 @@ from commerce_agent.infrastructure.persistence.work.kinds import KINDS
 from commerce_agent.infrastructure.persistence.work.kinds.expressions import json_time
 from commerce_agent.infrastructure.persistence.work.model import TENANT, Alerts, WorkItem, WorkKind
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
@@ -40,12 +39,8 @@ Condition: TypeAlias = Callable[[Subquery], ColumnElement[bool]]
 _ITEMS: Final = {kind: kind.items.subquery(f"open_{kind.name}") for kind in KINDS}
 
 
-class SqlOpenWork(SqlQueries):
+class SqlOpenWork(ViewerQueries):
     """Reads the open work that the viewer may see, up to `MAX_COUNT` of a kind, without tests."""
-
-    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
-        super().__init__(database)
-        self._visibility = visibility
 
     async def count(self, tenant_id: TenantId, *kinds: WorkKind) -> Mapping[WorkKind, int]:
         if not kinds:
