@@ -194,9 +194,11 @@ async def test_second_concurrent_writer_gets_a_conflict(
         async with Transaction(database, tenant) as tx, Transaction(database, tenant) as behind:
             first = SqlPromptTemplateRepository(tx.connection, tenant)
             second = SqlPromptTemplateRepository(behind.connection, tenant)
-            await first.publish("greeting", version)
+            await first.publish("greeting", version=version)
             working = asyncio.create_task(
-                second.publish("greeting", 3) if late == "publish" else second.save(mine(tenant))
+                second.publish("greeting", version=3)
+                if late == "publish"
+                else second.save(mine(tenant))
             )
             await until_blocked(test_database, working)
             await tx.commit()

@@ -208,7 +208,7 @@ async def test_an_unmatched_receipt_holds_an_order_for_a_day_and_staff_hear_of_i
 
     await passes(shop, hours=20)
     assert await shop.standing(order) == ("confirmed", 10, 2)
-    assert len((await shop.queries.queue(shop.tenant_id, include_tests=False)).data) == 1
+    assert len((await shop.queries.unmatched(shop.tenant_id)).data) == 1
 
     await passes(shop, hours=5)
     assert await shop.standing(order) == ("expired", 10, 0)
