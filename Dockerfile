@@ -3,7 +3,7 @@
 # BASE_IMAGE is any Debian 12 or newer with Python 3.15 or newer, its venv module and CA
 # certificates. To use a private package index, pass pip.conf and uv.toml as build secrets. They
 # are not stored in the image.
-ARG BASE_IMAGE=python:3.15.1-slim-trixie
+ARG BASE_IMAGE=python:3.15.3-slim-trixie
 
 FROM ${BASE_IMAGE} AS builder
 RUN --mount=type=secret,id=pip.conf,target=/etc/pip.conf \

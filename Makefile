@@ -45,7 +45,7 @@ export DOMAIN
 deploy: ## Install or upgrade on this server with Docker: make deploy DOMAIN=toko.example.com
 	@sh infra/deploy/deploy.sh
 
-rollback: ## Return this server to the previous release, with all of its data
+rollback: ## Return this server to the previous release; it asks before it drops newer data
 	@sh infra/deploy/rollback.sh
 
 restore: ## Bring a lost server back on this empty one, from the bucket; REHEARSAL=1 only tries it

@@ -11,12 +11,14 @@ name: ai-platform
 # does not count during the start period, which is long enough for a slow server.
 x-health: &health {interval: 30s, timeout: 20s, retries: 3, start_period: 10m}
 
+# `make deploy` sets UPGRADE_TRIAL while it tries a new release. The services then get a copy of the
+# database, other queues, an empty media folder, and no route in or out.
 x-service: &service
   env_file: .env
   environment: &environment
-    DATABASE_URL: &database-url postgresql+asyncpg://platform_app:${DATABASE_PASSWORD:?run make .env first}@postgres:5432/ai_platform
+    DATABASE_URL: &database-url postgresql+asyncpg://platform_app:${DATABASE_PASSWORD:?run make .env first}@postgres:5432/ai_platform${UPGRADE_TRIAL:+_trial}
     REDIS_URL: redis://redis:6379/0
-    RABBITMQ_URL: amqp://platform:${RABBITMQ_PASSWORD:?run make .env first}@rabbitmq:5672/ai_platform
+    RABBITMQ_URL: amqp://platform:${RABBITMQ_PASSWORD:?run make .env first}@rabbitmq:5672/ai_platform${UPGRADE_TRIAL:+_trial}
     WAHA_SERVER_URL: http://waha:3000
     # WAHA sends its webhooks here, so the URL must also work from inside the containers
     PUBLIC_BASE_URL: ${PUBLIC_BASE_URL:-http${PUBLIC_DOMAIN:+s}://${PUBLIC_DOMAIN:-gateway:8000}}
@@ -27,7 +29,7 @@ x-service: &service
     HTTP_PORT: "8000"
     HTTP_PUBLISHED_ADDRESS: "${HTTP_HOST:-127.0.0.1}:${HTTP_PORT:-8000}"
     RUN_DIR: /dev/shm/ai-platform
-    MEDIA_DIR: /media
+    MEDIA_DIR: ${UPGRADE_TRIAL:+/tmp}/media
     # the owner role can bypass row-level security, so no service gets its password
     DATABASE_OWNER_PASSWORD: ""
     # nor can one delete the backups
@@ -38,7 +40,7 @@ x-service: &service
     postgres: {condition: service_healthy}
     redis: {condition: service_healthy}
     rabbitmq: {condition: service_healthy}
-  networks: [default, servers]
+  networks: ["default${UPGRADE_TRIAL:+-trial}", servers]
   restart: unless-stopped
   stop_grace_period: 30s
   healthcheck: *health
@@ -87,11 +89,11 @@ services:
   # Migrates the schema to the image's version and exits; the services wait for it. Commands that
   # need the owner's role run here too: docker compose run --rm migrate ai-platform audit
   migrate:
-    image: ${IMAGE_PREFIX:-}ai-platform-gateway:${IMAGE_TAG:-latest}
+    image: ${IMAGE_PREFIX:-}ai-platform-gateway:${ROLLBACK_TAG:-${IMAGE_TAG:-latest}}
     command: [python, -m, shared.persistence.migrate]
     environment:
       DATABASE_URL: *database-url
-      DATABASE_MIGRATION_URL: &owner-url postgresql+asyncpg://platform_owner:${DATABASE_OWNER_PASSWORD:?run make .env first}@postgres:5432/ai_platform
+      DATABASE_MIGRATION_URL: &owner-url postgresql+asyncpg://platform_owner:${DATABASE_OWNER_PASSWORD:?run make .env first}@postgres:5432/ai_platform${UPGRADE_TRIAL:+_trial}
     depends_on:
       postgres: {condition: service_healthy}
     networks: [servers]
@@ -105,7 +107,7 @@ services:
   # Backup and restore (docs/backup.md). It runs only when named explicitly:
   #   (umask 077 && docker compose run --rm -T backup > backups/shop.zip)
   backup: &backup
-    image: ${IMAGE_PREFIX:-}ai-platform-gateway:${IMAGE_TAG:-latest}
+    image: ${IMAGE_PREFIX:-}ai-platform-gateway:${ROLLBACK_TAG:-${IMAGE_TAG:-latest}}
     profiles: [tools]
     command: [ai-platform, backup, --out, "-"]
     env_file: .env
@@ -160,7 +162,7 @@ services:
 
   # The source of truth: back this volume up.
   postgres:
-    image: ${POSTGRES_IMAGE:-pgvector/pgvector:0.8.6-pg18-trixie}
+    image: ${POSTGRES_IMAGE:-pgvector/pgvector:1.0.0-pg18-trixie}
     # analyze tables often, or query plans made for empty tables stay in use for a minute;
     # and do not make commits wait while a new WAL file is zero-filled
     command: [postgres, -c, max_connections=200, -c, autovacuum_naptime=15s, -c, wal_init_zero=off]
@@ -184,7 +186,7 @@ services:
 
   # A cache: its data can be lost at any time.
   redis:
-    image: ${REDIS_IMAGE:-redis:8.10.1}
+    image: ${REDIS_IMAGE:-redis:8.12.2}
     command: [redis-server, --save, "", --hz, "2", --maxmemory, 256mb, --maxmemory-policy, allkeys-lru]
     networks: [servers]
     restart: unless-stopped
@@ -194,7 +196,7 @@ services:
 
   # Notifies workers of due tasks. The application declares its own queues.
   rabbitmq:
-    image: ${RABBITMQ_IMAGE:-rabbitmq:4.3.5}
+    image: ${RABBITMQ_IMAGE:-rabbitmq:4.4.2}
     hostname: rabbitmq
     configs:
       - {source: rabbitmq.conf, target: /etc/rabbitmq/conf.d/20-platform.conf}
@@ -212,7 +214,7 @@ services:
   # WhatsApp. Its volume holds the sessions: without it, each phone must be linked again.
   # WhatsApp locks out clients that are a few months old: keep WAHA_IMAGE recent.
   waha:
-    image: ${ROLLBACK_WAHA_IMAGE:-${WAHA_IMAGE:-devlikeapro/waha:gows${WAHA_ARM:+-arm}-2026.10.1}}
+    image: ${ROLLBACK_WAHA_IMAGE:-${WAHA_IMAGE:-devlikeapro/waha:gows${WAHA_ARM:+-arm}-2026.12.1}}
     environment:
       WAHA_API_KEY: ${WAHA_API_KEY:?run make .env first}
       WAHA_BASE_URL: http://waha:3000
@@ -234,7 +236,7 @@ services:
   # HTTPS for the domain in PUBLIC_DOMAIN, with a certificate that Caddy obtains and renews:
   #   docker compose --profile https up --detach
   caddy:
-    image: caddy:2.11.4
+    image: caddy:2.11.9
     profiles: [https]
     configs: [{source: Caddyfile, target: /etc/caddy/Caddyfile}]
     # without a host address, Docker publishes on IPv4 and IPv6
@@ -252,7 +254,7 @@ services:
 
   # Fails `up` if the profile https has no domain. A required variable would fail every profile.
   require-public-domain:
-    image: caddy:2.11.4
+    image: caddy:2.11.9
     profiles: [https]
     command: [sh, -c, 'test -n "${PUBLIC_DOMAIN:+set}" || { echo "Set PUBLIC_DOMAIN in .env" >&2; exit 1; }']
     network_mode: none
@@ -262,7 +264,7 @@ services:
   # Metrics, alert rules and a dashboard on http://127.0.0.1:3001. With METRICS_PORT=9100 in .env:
   #   docker compose --profile monitoring up --detach
   prometheus:
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.17.0
     profiles: [monitoring]
     volumes: ["./infra/monitoring:/etc/prometheus:ro", "prometheus:/prometheus"]
     networks: [default]
@@ -271,7 +273,7 @@ services:
     logging: *logging
 
   grafana:
-    image: grafana/grafana:12.1.0
+    image: grafana/grafana:13.4.1
     profiles: [monitoring]
     environment:
       # read-only, with no account whose default password could be forgotten
@@ -318,6 +320,7 @@ networks:
   default: {}
   # only containers on this network reach the databases, and it has no route to the internet
   servers: {internal: true}
+  default-trial: {internal: true}
 
 volumes:
   caddy: {}

@@ -36,11 +36,11 @@ jobs:
         ports: ["5432:5432"]
         options: --health-cmd "pg_isready --host=127.0.0.1" --health-interval 5s --health-retries 10
       redis:
-        image: redis:8.10.1
+        image: redis:8.12.2
         ports: ["6379:6379"]
         options: --health-cmd "redis-cli ping" --health-interval 5s --health-retries 10
       rabbitmq:
-        image: rabbitmq:4.3.5
+        image: rabbitmq:4.4.2
         ports: ["5672:5672"]
         options: --health-cmd "rabbitmq-diagnostics -q check_port_connectivity" --health-interval 10s --health-timeout 10s --health-retries 10
     env:

@@ -1,8 +1,9 @@
 # shellcheck shell=sh disable=SC2034
 # The start of deploy.sh, rollback.sh and restore.sh: messages, the settings in .env, and the lock.
 
-step() { printf '\n== %s\n' "$*"; }
-note() { echo "Note: $*"; }
+# A lost terminal does not end a run here: see ignore_interruptions.
+step() { printf '\n== %s\n' "$*" || true; }
+note() { echo "Note: $*" || true; }
 fail() {
     printf '%s\n' "$*" >&2
     exit 1
@@ -42,22 +43,26 @@ save() {
 # Print a variable as Compose reads it: from the environment, else from .env.
 variable() { printenv "$1" || setting "$1"; }
 
-query() {
-    docker compose exec -T postgres psql --username=postgres --dbname=ai_platform -Atc "$1" ||
-        fail "The database cannot be read, so nothing was changed. See: docker compose logs postgres"
+# sql STATEMENTS [DATABASE]
+sql() {
+    docker compose exec -T postgres psql --username=postgres --dbname="${2:-ai_platform}" -Atc "$1" </dev/null
 }
+
+UNREADABLE="The database cannot be read, so nothing was changed. See: docker compose logs postgres"
+query() { sql "$1" || fail "$UNREADABLE"; }
 
 start_database() {
     docker compose up --detach --no-recreate --wait postgres ||
-        fail "PostgreSQL did not start, so nothing was changed. See: docker compose logs postgres"
+        fail "PostgreSQL did not start. See: docker compose logs postgres"
 }
 
 # Start PostgreSQL, and set $schema to its revision. It is empty if nothing was stored yet.
 read_schema() {
     start_database
     schema=$(query "SELECT to_regclass('alembic_version')")
-    [ -z "$schema" ] || schema=$(query "SELECT version_num FROM alembic_version")
+    [ -z "$schema" ] || schema=$(stored_schema) || fail "$UNREADABLE"
 }
+stored_schema() { sql "SELECT version_num FROM alembic_version"; }
 
 # Print "replaced" or "rehearsal" if this server is on standby.
 standby_state() {
@@ -73,16 +78,16 @@ prepare_folders() {
     chmod -R a+rX infra/docker 2>/dev/null || note "Make sure that all users can read infra/docker."
 }
 
-# Run a command in a new container of a service.
-run_in() { docker compose run --rm --no-deps -T "$@"; }
+# Run a command in a new container of a service, from the newest image.
+run_in() { ROLLBACK_TAG="" docker compose run --rm --no-deps -T "$@"; }
 
 # Print the options with which run_in passes these variables on, without showing their values.
 passing() { printf ' --env %s' "$@"; }
 
-trap 'exit 1' HUP INT TERM # otherwise dash skips the EXIT traps
+trap 'exit 1' HUP INT PIPE TERM # otherwise dash skips the EXIT traps
 # what .env says must not be overridden by the shell that runs this
 unset PUBLIC_DOMAIN PUBLIC_BASE_URL COMPOSE_PROFILES
-unset ROLLBACK_TAG ROLLBACK_WAHA_IMAGE POSTGRES_IMAGE REDIS_IMAGE RABBITMQ_IMAGE
+unset UPGRADE_TRIAL ROLLBACK_TAG ROLLBACK_WAHA_IMAGE POSTGRES_IMAGE REDIS_IMAGE RABBITMQ_IMAGE
 [ ! -e .env ] || [ -r .env ] || fail ".env belongs to another user. Run this with sudo."
 exec 9<Makefile
 ! has flock || flock -n 9 ||

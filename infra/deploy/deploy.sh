@@ -8,10 +8,9 @@ cd "$(dirname "$0")/../.."
 . infra/deploy/releases.sh
 . infra/deploy/third_party.sh
 . infra/deploy/questions.sh
+. infra/deploy/upgrade.sh
 
 AGAIN="Then run 'make deploy' again."
-# the exit code of `ai-platform rollback-check` when going back would lose something
-WOULD_LOSE=3
 WHY="'docker compose ps --all' shows which, and 'docker compose logs NAME' why."
 
 write_settings() {
@@ -24,7 +23,6 @@ write_settings() {
     # in .env, so that a plain `docker compose` command includes Caddy too
     profiles=$(setting COMPOSE_PROFILES)
     matches ",$profiles," ",https," || save COMPOSE_PROFILES "${profiles:+$profiles,}https"
-    [ "$arch" != aarch64 ] || save WAHA_ARM true
     # only for a new database: an upgrade or a restore must not start to remove data
     if [ -z "$schema" ]; then
         save_default RETENTION_RAW_EVENTS_DAYS 30
@@ -47,56 +45,6 @@ create_recovery_key() {
     key=$(run_in migrate ai-platform recovery-key --new) ||
         fail "No service was replaced. Solve the error above. $AGAIN"
     save RECOVERY_KEY "$key"
-}
-
-# A backup ends with 92 bytes that give the SHA-256 of the rest.
-is_intact() {
-    checksum=$(head -c -92 "$1" | sha256sum)
-    tail -c 92 "$1" | grep -aqx "ai-platform backup sha256 ${checksum%% *}"
-}
-
-# The new image takes the backup: any version can back up an older schema.
-back_up() {
-    file=backups/before-upgrade-$schema-$(date -u +%Y%m%dT%H%M%SZ).zip
-    step "Backing up to $file"
-    trap 'rm -f "$file.part"' EXIT
-    if ! (umask 077 && run_in backup >"$file.part") || ! is_intact "$file.part"; then
-        fail "The backup failed, so nothing was upgraded. Solve the error above. $AGAIN"
-    fi
-    sync "$file.part"
-    mv "$file.part" "$file"
-    [ -n "$(setting BACKUP_S3_BUCKET)" ] && [ -z "$standby" ] && ! is_skipped bucket || return 0
-    run_in daily-backup ai-platform backup --to-bucket ||
-        fail "The backup did not reach the bucket, so nothing was upgraded. Solve the error" \
-            "above, or add SKIP=bucket to the command."
-}
-
-# Ends the run, after the new release has failed.
-go_back() {
-    log=backups/failed-upgrade.log
-    # shellcheck disable=SC2086
-    (umask 077 && docker compose logs --no-color --tail 200 migrate $SERVICES waha >$log) || true
-    step "The new release did not become healthy. Returning to the previous one"
-    # shellcheck disable=SC2086
-    docker compose stop $SERVICES || true
-    check=0
-    check_rollback "$DEPLOYED" || check=$?
-    if [ $check -eq $WOULD_LOSE ]; then
-        docker compose up --detach --no-build --no-recreate || true
-        fail "The previous release would lose the data named above, so the new one stays. $WHY"
-    fi
-    # a shop that is down loses more than the few minutes of a broken release can have stored
-    [ $check -eq 0 ] || note "The data could not be checked. If staff used a new feature in the" \
-        "last minutes, see docs/operations/deploy.md#go-back."
-    start_deployed_release || fail "The previous release did not start either. $WHY $AGAIN"
-    fail "The upgrade failed. The previous release is running again." \
-        "The new one's log is in $log. Run 'make deploy' again once it is corrected."
-}
-
-# reject_release REASON: end the run, after going back if there is another release to go back to.
-reject_release() {
-    [ -z "$deployed" ] || [ "$deployed" = "$(release)" ] || go_back
-    fail "$1 $AGAIN"
 }
 
 wait_for_https() {
@@ -143,6 +91,7 @@ step "Checking this server for $domain"
 check_server
 prepare_folders
 [ -e .env ] || make --no-print-directory .env
+[ "$arch" != aarch64 ] || save WAHA_ARM true
 
 earlier_images="$(release) $(release "$DEPLOYED") $(release "$PREVIOUS")"
 adopt_running_release # before a build takes the running images' names
@@ -152,27 +101,37 @@ pull_third_party_images
 check_image
 create_recovery_key
 [ -z "$database" ] || keep_newer_servers
-deployed=$(release "$DEPLOYED") schema=""
+deployed=$(release "$DEPLOYED") schema="" unfinished="" upgraded=""
 [ -z "$database" ] || read_schema
+[ -z "$schema" ] || unfinished=$(unfinished_upgrade)
+if [ -n "$unfinished" ]; then
+    note "An earlier upgrade did not finish, so it is undone first."
+    (ignore_interruptions && undo_upgrade) || fail "$NOT_UNDONE"
+    read_schema
+fi
 standby=${schema:+$(standby_state)}
 [ -n "$standby${RESTORED:-}" ] || offer_bucket_and_heartbeat
-# restore.sh sets RESTORED: that data is in the bucket already
-if [ -n "$schema" ] && [ "$deployed" != "$(release)" ] && [ -z "${RESTORED:-}" ]; then back_up; fi
-write_settings
-if [ -n "$schema" ]; then
-    step "Migrating the database"
-    run_in migrate || fail "The migration failed and changed nothing. No service was replaced. $AGAIN"
+# restore.sh sets RESTORED: that data is migrated, and in the bucket already
+if [ -n "$schema" ] && [ -z "${RESTORED:-}" ]; then
+    [ "$deployed" = "$(release)" ] && [ "$schema" = "$(revision_of)" ] || upgraded=true
 fi
-prepare_waha || fail "The sessions could not be saved. No service was replaced. $AGAIN"
+[ -z "$upgraded" ] || upgrade
 
+write_settings
 step "Starting the services"
 prepare_rabbitmq
 save ROLLBACK_TAG ""
 save ROLLBACK_WAHA_IMAGE ""
+# From here on the new release may have answered customers, so only the operator can undo it.
+NOT_STARTED="A service did not start. $WHY $AGAIN${upgraded:+ Or run 'make rollback'.}"
 # One `up` for all: after `up --no-deps`, some versions of Compose replace the services again.
-start_services || reject_release "A service did not start. $WHY"
-answers_chat || reject_release "The services run, but did not answer. 'docker compose logs' says why."
-record_release
+start_services || fail "$NOT_STARTED"
+trap 'exit 1' HUP INT PIPE TERM
+# shellcheck disable=SC2086
+wait_for $SERVICES waha || fail "$NOT_STARTED"
+[ -n "$upgraded" ] || answers_chat ||
+    fail "The services run, but did not answer. 'docker compose logs' says why. $AGAIN"
+record_release "$(running_release)"
 prune_images "$earlier_images"
 prune_sessions
 # only now, so that repeated tries of a bad release keep the backup from before it

@@ -92,7 +92,7 @@ wait_for() {
     return 1
 }
 
-# `docker compose up` with as many containers of each service as there are, then wait.
+# `docker compose up` with as many containers of each service as there are.
 start_services() {
     scale=""
     for service in $SERVICES; do
@@ -100,25 +100,27 @@ start_services() {
             sort -u | grep -c .) || continue
         scale="$scale --scale $service=$count"
     done
-    docker compose up --detach --no-build $scale "$@" && wait_for $SERVICES waha
+    docker compose up --detach --no-build $scale "$@"
 }
+
+is_on_standby() { [ -z "${UPGRADE_TRIAL:-}" ] && [ -n "$(standby_state)" ]; }
 
 # Play a simulated chat through the running services. On standby they answer nothing.
 answers_chat() {
-    if is_skipped chat || [ -n "$(standby_state)" ]; then return 0; fi
+    if is_skipped chat || is_on_standby; then return 0; fi
     step "Playing a simulated chat"
     played=0
     run_in backup ai-platform self-test --url http://gateway:8000 || played=$?
     case $played in
     0) ;;
     "$NO_SUCH_COMMAND") note "This release is older than 0.5.0 and cannot play one." ;;
-    *) [ -n "$(standby_state)" ] ;; # it may have learned only now that it was replaced
+    *) is_on_standby ;; # it may have learned only now that it was replaced
     esac
 }
 
-# Tag the running release as deployed, and the deployed one as the previous.
+# record_release IDS: tag that release as deployed, and the deployed one as the previous.
 record_release() {
-    actual=$(running_release) recorded=$(release "$DEPLOYED")
+    actual=$1 recorded=$(release "$DEPLOYED")
     [ -n "$actual" ] && [ "$actual" != "$recorded" ] || return 0
     [ -z "$recorded" ] || tag_release "$PREVIOUS" "$recorded"
     tag_release "$DEPLOYED" "$actual" ||
@@ -128,6 +130,7 @@ record_release() {
 # Record what was started by hand, or by a run that was interrupted. A release that is not healthy
 # does not replace one that was.
 adopt_running_release() {
+    [ -z "$(unfinished_upgrade 2>/dev/null)" ] || return 0
     # before 0.5.0, WAHA was no part of a release
     if [ -z "$(waha_of "$DEPLOYED")" ] && [ -n "$(running_waha)" ]; then
         docker tag "$(running_waha)" "$(image waha "$DEPLOYED")" || true
@@ -136,7 +139,7 @@ adopt_running_release() {
     if [ -n "$actual" ] && [ -n "$recorded" ] && [ "$actual" != "$recorded" ]; then
         are_healthy "$(states $SERVICES waha)" && answers_chat || return 0
     fi
-    record_release
+    record_release "$actual"
 }
 
 get_images() {
@@ -162,20 +165,22 @@ prune_images() {
         note "Old images were not removed."
 }
 
-# check_rollback TAG: ask the newest image whether that release can work with the stored data.
-check_rollback() {
-    revision=$(docker run --rm --network none "$(image gateway "$1")" python -c \
-        'from shared.persistence.migrate import known_revisions; print(known_revisions()[-1])') &&
-        run_in migrate ai-platform rollback-check "$revision"
+# revision_of [TAG]: print the schema that a release needs.
+revision_of() {
+    docker run --rm --network none "$(image gateway "${1:-}")" python -c \
+        'from shared.persistence.migrate import known_revisions; print(known_revisions()[-1])'
 }
 
-# Run the deployed release, on the schema as it is. The settings make plain Compose commands keep
-# it. Migrations and backups stay with the newest image, and no database server is replaced.
+# fits_schema TAG. Up to 0209, a rollback left the earlier release running on the newer schema.
+fits_schema() { [ "$(revision_of "$1")" = "$schema" ] || is_older "$schema" 0210; }
+
+# Run the deployed release. The settings make plain Compose commands keep it, and keep them from
+# migrating. No database server is replaced.
 start_deployed_release() {
     save ROLLBACK_TAG "$DEPLOYED"
     roll_back_waha || note "WAHA was not rolled back. Solve the error above, and run 'make rollback'."
     docker compose up --detach --no-recreate --wait postgres redis rabbitmq || return 1
-    docker compose up --detach --no-recreate --no-deps waha caddy daily-backup ||
+    docker compose up --detach --no-recreate --no-deps waha caddy ||
         note "Not every other service started. See: docker compose ps --all"
-    start_services --no-deps $SERVICES
+    start_services --no-deps $SERVICES daily-backup && wait_for $SERVICES waha
 }

@@ -44,9 +44,9 @@ read_access() {
 }
 
 require_access() {
-    [ -n "$BACKUP_S3_BUCKET" ] && [ -n "$RECOVERY_KEY" ] ||
-        fail "A restore needs RECOVERY_KEY and the BACKUP_S3_* settings of the lost server." \
-            "Run it in a terminal, which asks for them, or set them in the environment."
+    [ -z "$BACKUP_S3_BUCKET" ] || [ -z "$RECOVERY_KEY" ] || return 0
+    fail "A restore needs RECOVERY_KEY and the BACKUP_S3_* settings of the lost server." \
+        "Run it in a terminal, which asks for them, or set them in the environment."
 }
 
 ask_key() { ask RECOVERY_KEY "Recovery key of the lost server" hidden; }
@@ -80,7 +80,7 @@ download_settings() {
         "here, that key is a new one, and does not open the lost server's backups."
     if has_terminal; then
         [ -n "$BACKUP_S3_BUCKET" ] || ask_bucket || require_access
-        [ -n "$RECOVERY_KEY" ] && [ -z "$key_of_file" ] || ask_key
+        if [ -z "$RECOVERY_KEY" ] || [ -n "$key_of_file" ]; then ask_key; fi
     fi
     until require_access && (umask 077 && from_bucket platform --only settings >.env.restored); do
         if ! has_terminal || ! wants_retry; then

@@ -87,13 +87,14 @@ save_sessions() {
     return 1
 }
 
-# Save the sessions if the next start replaces WAHA by another version.
-prepare_waha() {
+# Start the configured WAHA if it is another version, after saving the sessions.
+replace_waha() {
     present=$(running_waha)
     present=${present:-$(waha_of "$DEPLOYED")}
     [ -n "$present" ] && [ "$present" != "$(waha_of)" ] || return 0
-    step "Saving the WhatsApp sessions for a rollback"
-    save_sessions "$present"
+    step "Saving the WhatsApp sessions for a rollback, and replacing WAHA"
+    save_sessions "$present" &&
+        ROLLBACK_WAHA_IMAGE="" docker compose up --detach --no-deps waha && wait_for waha
 }
 
 # Delete the saved sessions that no rollback can use.

@@ -36,6 +36,7 @@ async def open_queue_runtime(settings: PlatformSettings) -> AsyncIterator[QueueR
         open_database(_worker_pool(settings), waker) as database,
         open_queue(settings.queue, database, waker) as queue,
     ):
+        await database.require_own_schema()
         yield QueueRuntime(database, queue)
 
 

@@ -32,6 +32,7 @@ from shared.persistence.driver.connection import (
     send_deferred_first,
 )
 from shared.persistence.driver.pool import FairPool, check_in, check_out
+from shared.persistence.revision import require_own_schema
 
 _CLOSE_TIMEOUT_SECONDS = 2.0
 _STATEMENT_CACHE_SIZE = 300
@@ -115,6 +116,11 @@ class Database:
     def on_close(self, close: Callable[[], Awaitable[None]]) -> None:
         """Register a callback that closes a non-pooled connection when the pool closes."""
         self._close_callbacks.append(close)
+
+    async def require_own_schema(self) -> None:
+        """Raise `SchemaConflict` if the schema is another version's."""
+        async with connection(self.engine) as session:
+            await require_own_schema(session)
 
     async def close(self) -> None:
         """Close all connections gracefully, or abandon them if the server does not respond."""

@@ -21,13 +21,15 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.config.env_file import load_env_file
 from shared.persistence.connect import UnusableDatabaseUrl, create_engine
+from shared.persistence.revision import (
+    NEWEST,
+    SchemaConflict,
+    reject_newer,
+    require_stopped_services,
+)
 
 MIGRATION_LOCK = 0x41495F504C4154  # "AI_PLAT"
 """The advisory lock that is held while the schema changes."""
-
-
-class NewerSchema(RuntimeError):
-    """A later version has migrated the database. The message says what to do."""
 
 
 def alembic_config() -> Config:
@@ -43,16 +45,8 @@ def known_revisions() -> list[str]:
     return [script.revision for script in scripts.walk_revisions()][::-1]
 
 
-def require_known_schema(connection: Connection) -> str | None:
-    """Return the database's revision, if it has one. Raises `NewerSchema`."""
-    present = MigrationContext.configure(connection).get_current_revision()
-    if present is not None and present not in (known := known_revisions()):
-        raise NewerSchema(
-            f"The database has schema {present}, from a newer version than this one ({known[-1]}). "
-            "Nothing was changed. Deploy the newer version again. To return to the previous "
-            "release and keep the data, run `make rollback` in the newer version's checkout."
-        )
-    return present
+def _present_revision(connection: Connection) -> str | None:
+    return MigrationContext.configure(connection).get_current_revision()
 
 
 def upgrade(url: str, revision: str = "head") -> None:
@@ -64,11 +58,15 @@ def upgrade(url: str, revision: str = "head") -> None:
 
 
 async def migrate(url: str, revision: str = "head") -> None:
-    """Run the migrations like `upgrade`, inside a running event loop."""
+    """Run the migrations like `upgrade`, inside a running event loop. Raises `SchemaConflict`."""
     engine = create_engine(url)
     try:
         async with engine.begin() as connection:
             await lock_schema(connection)
+            present = await connection.run_sync(_present_revision)
+            reject_newer(present)
+            if present not in (None, revision, NEWEST):
+                await require_stopped_services(connection)
             await apply_migrations(connection, revision)
     finally:
         await engine.dispose()
@@ -85,7 +83,6 @@ async def apply_migrations(connection: AsyncConnection, revision: str = "head") 
     config = alembic_config()
 
     def run(sync_connection: Connection) -> None:
-        require_known_schema(sync_connection)
         config.attributes["connection"] = sync_connection
         command.upgrade(config, revision)
 
@@ -115,7 +112,7 @@ def main() -> None:
         sys.exit("DATABASE_MIGRATION_URL is not set: it names the owner role of the database")
     try:
         upgrade(url)
-    except (NewerSchema, UnusableDatabaseUrl) as error:
+    except (SchemaConflict, UnusableDatabaseUrl) as error:
         sys.exit(str(error))
 
 

@@ -23,6 +23,7 @@ DOMAIN = "toko.internal"
 """Caddy signs this name itself."""
 SHOP = "rina"
 _AUTHORITY = "/data/caddy/pki/authorities/local"
+_MAKE_VARIABLES = {"DOMAIN": DOMAIN, "SKIP": "dns"}
 _BUCKET = "backups"
 _KEY = "check-key"
 _SECRET = "check-secret"
@@ -133,7 +134,7 @@ class Installation:
 
     def make(self, target: str, *, fails: bool = False, **variables: str) -> str:
         """Run a target, print its time, and return its output."""
-        variables = {"DOMAIN": DOMAIN, "SKIP": "dns"} | variables
+        variables = _MAKE_VARIABLES | variables
         start = time.monotonic()
         log = self.folder / f"{time.strftime('%H%M%S')}-{target}.log"
         command = ("sh", "-c", f'make {target} >"$0" 2>&1', log)
@@ -142,6 +143,19 @@ class Installation:
         output = log.read_text()
         assert bool(done.returncode) == fails, output[-6000:]
         return output
+
+    def interrupt(self, target: str, *, at: str, signal: str) -> str:
+        """Signal a target's processes once it has printed a text, and return its whole output."""
+        log = self.folder / f"{time.strftime('%H%M%S')}-{target}.log"
+        script = f"""
+            setsid env --default-signal make {target} >"$0" 2>&1 &
+            until grep -q "$1" "$0"; do kill -0 $! || exit; sleep 1; done
+            kill -{signal} -$!
+            while kill -0 -$! 2>/dev/null; do sleep 1; wait $!; done
+            true
+            """
+        self.engine.run("sh", "-c", script, log, at, cwd=self.clone, env=_MAKE_VARIABLES)
+        return log.read_text()
 
     def docker(self, *argv: Any, **options: Any) -> str:
         return self.engine.run("docker", *argv, **options)
@@ -195,7 +209,14 @@ class Installation:
 
     def chat(self, text: str) -> str:
         """Write as a new customer, and return the shop's reply."""
-        curl = ["curl", "-sS", "--json", "@-", "http://127.0.0.1:3000/chat"]
+        return self._ask_waha("chat", text)
+
+    def times_sent(self, text: str) -> int:
+        """Count how often the running WAHA has sent a text."""
+        return self._ask_waha("count", text)
+
+    def _ask_waha(self, path: str, text: str) -> Any:
+        curl = ["curl", "-sS", "--json", "@-", f"http://127.0.0.1:3000/{path}"]
         waha = f"{self.project}-waha-1"
         done = self.engine.attempt(
             "docker", "exec", "-i", waha, *curl, stdin=_encode({"text": text})

@@ -18,7 +18,6 @@ BUCKET_IMAGE = "chrislusf/seaweedfs:4.18"
 _SERVICES = load(dict.fromkeys(re.findall(r"\$\{(\w+):\?", TEXT), "secret"))["services"]
 PINNED = {name: _SERVICES[name]["image"] for name in ("postgres", "redis", "rabbitmq", "caddy")}
 BASE_IMAGE = BaseImage.from_dockerfile((ROOT / "Dockerfile").read_text()).name
-_TAGS = (*PINNED.items(), ("node", "node:26-trixie"), ("bucket", BUCKET_IMAGE))
 _RELEASES = (PREVIOUS_RELEASE, None)
 """None is the working tree."""
 _FILE = Path(__file__).with_name("stand_ins.Dockerfile")
@@ -31,7 +30,7 @@ def download_packages(context: Path) -> str:
     """Download what the folder lacks. Return a text that changes when the stand-ins do."""
     bootstrap_debian(context / "servers.tar", "trixie", _SERVERS)
     install_conda(context / "conda", "/opt/conda", *_CONDA)
-    contents = f"{_TAGS}\n{_FILE.read_text()}"
+    contents = f"{_tags()}\n{_FILE.read_text()}"
     for commit in _RELEASES:
         base = _base_image(commit)
         folder = context / _folder_name(base)
@@ -45,11 +44,20 @@ def download_packages(context: Path) -> str:
 def build_stand_ins(engine, context: Path) -> None:
     """Build each stand-in under the real image's name."""
     build = ("docker", "build", f"--file={_FILE}", context)
-    for target, tag in _TAGS:
+    for target, tag in _tags():
         engine.run(*build, f"--target={target}", f"--tag={tag}")
     for base in map(_base_image, _RELEASES):
         folder = f"--build-arg=FOLDER={_folder_name(base)}"
         engine.run(*build, "--target=python", f"--tag={base.name}", folder)
+
+
+def _tags() -> list[tuple[str, str]]:
+    """Return each stand-in's build target with its name, also the previous release's."""
+    earlier = _read(PREVIOUS_RELEASE, "docker-compose.yml")
+    tags = {*PINNED.items(), ("node", "node:26-trixie"), ("bucket", BUCKET_IMAGE)}
+    for target, name in PINNED.items():
+        tags.add((target, re.findall(rf"{name.partition(':')[0]}:\d[\w.-]+(?=}}?\n)", earlier)[0]))
+    return sorted(tags)
 
 
 def _read(commit: str | None, name: str) -> str:

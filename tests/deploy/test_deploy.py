@@ -5,8 +5,8 @@ of each `make`. With DEPLOY_CHECK_KEEP the installation stays, so that one step 
 
     .venv/bin/python -m tests.deploy.engine &
     export DEPLOY_CHECK_ENGINE=own DEPLOY_CHECK_KEEP=1
-    make deploy-check ARGS="-k 'previous_release or test_upgrade'"
-    make deploy-check ARGS="-k without_a_change"
+    make deploy-check ARGS="-k 'previous_release or failed_upgrade'"
+    make deploy-check ARGS="-k test_upgrade"
     build/deploy-check/enter docker ps
 """
 
@@ -25,7 +25,6 @@ from tests.upgrade.make_fixture import PICTURE
 
 pytestmark = pytest.mark.whole
 
-_AGENT = "services/commerce-agent/src/commerce_agent/worker.py"
 _ORCHESTRATOR = (
     "services/commerce-agent/src/commerce_agent/application/services/chatbot_orchestrator.py"
 )
@@ -43,9 +42,6 @@ revision, down_revision = "{:04}", "{:04}"
 def upgrade():
     op.execute("ALTER TABLE orders ADD COLUMN next_release text")
 '''
-_BLOCKER = """
-BLOCKERS += (Blocker("{:04}", "Packers", "forget them", memberships.c.preset == "packing"),)
-"""
 
 
 def test_install_the_previous_release(shop: Installation) -> None:
@@ -76,19 +72,49 @@ def test_restart_of_docker(installation: Installation, request: pytest.FixtureRe
     _assert_sells(installation)
 
 
+def test_a_failed_upgrade_is_restored_with_nothing_lost_or_sent(shop: Installation) -> None:
+    reply = _leave_a_reply_waiting(shop)
+    schema = shop.query("TABLE alembic_version")
+    shop.check_out_working_tree()
+    with (shop.clone / _ORCHESTRATOR).open("a") as file:
+        file.write(_FAILING_TURNS)
+
+    output = shop.make("deploy", fails=True)
+
+    assert "The simulated chat was not answered" in output
+    assert f"The database is back at schema {schema}" in output
+    assert "previous release is running again" in output
+    assert shop.running_images() == shop.facts["previous_images"]
+    assert "llm-worker-2" in shop.containers()
+    assert shop.query("SELECT slug FROM tenants WHERE restored_at IS NULL") == SHOP
+    # The restored reply is still due. Had the new messenger sent it too, it would arrive twice.
+    until_sync(lambda: shop.times_sent(reply), seconds=60)
+    _assert_sells(shop)
+    assert shop.times_sent(reply) == 1
+    shop.compose("run --rm --no-deps migrate")  # as `docker compose up` would
+    assert shop.query("TABLE alembic_version") == schema
+
+
 def test_upgrade(shop: Installation) -> None:
+    reply = _leave_a_reply_waiting(shop)
+    shop.remember(reply=reply, orders_before=shop.facts["orders"])
     shop.add_settings(**shop.start_bucket(), WAHA_IMAGE=shop.build_waha(2))
     shop.check_out_working_tree()
     output = shop.make("deploy")
     assert not set(shop.running_images()) & set(shop.facts["previous_images"])
     assert shop.settings["RECOVERY_KEY"] in output
-    [backup] = re.findall(r"verified the backup (\S+)\.", output.partition("== Migrating")[0])
+    [backup] = re.findall(r"verified the backup (\S+)\.", output.partition("== Stopping")[0])
     assert any(backup in key for key in shop.bucket_keys())
     assert "The simulated chat was answered" in output
     assert shop.query("SELECT slug FROM tenants") == SHOP
+    assert shop.query("SELECT datname FROM pg_database WHERE datname LIKE 'ai%'") == "ai_platform"
     assert {service: shop.image_name(service) for service in PINNED} == PINNED
     assert "llm-worker-2" in shop.containers()
+    assert shop.waha_version() == 2
+    until_sync(lambda: shop.times_sent(reply), seconds=60)
     _assert_sells(shop)
+    assert shop.times_sent(reply) == 1
+    assert (shop.clone / "backups/daily/access.json").exists()
 
 
 def test_a_run_without_a_change_restarts_nothing(shop: Installation) -> None:
@@ -97,81 +123,49 @@ def test_a_run_without_a_change_restarts_nothing(shop: Installation) -> None:
     assert shop.starts() == before
 
 
-def test_rollback_and_forward_again(shop: Installation) -> None:
+def test_rollback_says_what_it_drops_and_sends_nothing_again(shop: Installation) -> None:
     before = shop.starts()
-    shop.make("rollback")
+    output = shop.make("rollback", fails=True)
+    assert "- Orders: 1\n" in output
+    assert shop.starts() == before
+
+    shop.make("rollback", DROP_NEWER_DATA="1")
+
     assert shop.running_images() == shop.facts["previous_images"]
     assert shop.waha_version() == 1
     servers = ("postgres-1", "redis-1", "rabbitmq-1")
     assert [shop.starts()[name] for name in servers] == [before[name] for name in servers]
     assert "llm-worker-2" in shop.containers()
+    assert list((shop.clone / "backups").glob("before-rollback-*.zip"))
+    shop.remember(orders=shop.facts["orders_before"])
     _assert_sells(shop)
-    shop.make("deploy")
+    assert shop.times_sent(shop.facts["reply"]) == 0  # the newer release has sent it
+
+
+def test_an_upgrade_that_loses_its_terminal_is_undone(shop: Installation) -> None:
+    output = shop.interrupt("deploy", at="Playing a simulated chat", signal="HUP")
+    assert "previous release is running again" in output
+    assert shop.running_images() == shop.facts["previous_images"]
+    _assert_sells(shop)
+
+
+def test_an_upgrade_that_was_killed_is_run_again(shop: Installation) -> None:
+    shop.interrupt("deploy", at="Playing a simulated chat", signal="KILL")
+    with pytest.raises(AssertionError, match="502"):
+        shop.fetch("/ready")
+
+    assert "An earlier upgrade did not finish" in shop.make("deploy")
     assert not set(shop.running_images()) & set(shop.facts["previous_images"])
     _assert_sells(shop)
 
 
-def test_rollback_refuses_orders_that_the_previous_release_miscounts(shop: Installation) -> None:
-    shop.query("UPDATE orders SET undo_count = 1")
-    before = shop.starts(), shop.settings
-    assert "miscount them in the reports" in shop.make("rollback", fails=True)
-    assert (shop.starts(), shop.settings) == before
-
-    shop.query("UPDATE orders SET undo_count = 0")
-    _assert_sells(shop)
-
-
-def test_waha_alone_is_upgraded_and_rolled_back(shop: Installation) -> None:
-    earlier = shop.settings["WAHA_IMAGE"]
-    shop.add_settings(WAHA_IMAGE=shop.build_waha(3))
-    shop.make("deploy")
-    assert shop.waha_version() == 3
-    shop.make("rollback")
-    assert shop.waha_version() == 2
-    _assert_sells(shop)
-    shop.add_settings(WAHA_IMAGE=earlier)
-
-
-def test_a_release_whose_turns_all_fail_is_undone(shop: Installation) -> None:
-    good = shop.running_images()
-    shop.check_out_working_tree()
-    with (shop.clone / _ORCHESTRATOR).open("a") as file:
-        file.write(_FAILING_TURNS)
-    output = shop.make("deploy", fails=True)
-    assert "The simulated chat was not answered" in output
-    assert "previous release is running again" in output
-    assert shop.running_images() == good
-    assert shop.query("SELECT slug FROM tenants") == SHOP
-    _assert_sells(shop)
-
-
-def test_a_broken_release_is_undone(shop: Installation) -> None:
-    good = shop.running_images()
-    _check_out_next_release(shop)
-    (shop.clone / _AGENT).write_text('raise SystemExit("This release is broken")\n')
-    assert "previous release is running again" in shop.make("deploy", fails=True)
-    assert shop.running_images() == good
-    assert "llm-worker-2" in shop.containers()
-    query = "exec -T postgres pg_dump --username=postgres --schema-only --table=orders ai_platform"
-    assert "next_release" in shop.compose(query)
-    _assert_sells(shop)
-
-
-def test_a_good_release_prunes_all_but_the_previous_images(shop: Installation) -> None:
+def test_the_next_release_prunes_all_but_the_previous_images(shop: Installation) -> None:
     previous = shop.running_images()
     _check_out_next_release(shop)
     shop.make("deploy")
     assert not set(shop.running_images()) & set(previous)
     assert shop.stored_images() == {*previous, *shop.running_images()}
     _assert_sells(shop)
-
-
-def test_rollback_refuses_to_lose_a_packers_rights(shop: Installation) -> None:
-    member = {"email": "budi@example.com", "name": "Budi", "password": PASSWORD}
-    shop.api("POST", "/members", member | {"preset": "packing"})
-    before = shop.starts(), shop.settings
-    assert "Packers" in shop.make("rollback", fails=True)
-    assert (shop.starts(), shop.settings) == before
 
 
 def test_restore_refuses_to_overwrite(shop: Installation) -> None:
@@ -255,14 +249,21 @@ def _assert_sells(shop: Installation) -> None:
     shop.remember(orders=orders | {placed["id"]: placed["total"]})
 
 
+def _leave_a_reply_waiting(shop: Installation) -> str:
+    """Stop the messenger, let staff answer a chat, and return their text."""
+    shop.compose("stop messenger")
+    chat = shop.api("GET", "/conversations")["data"][0]
+    text = f"Pesanan {time.strftime('%H%M%S')} sudah siap"
+    shop.api("POST", f"/conversations/{chat['id']}/messages", {"text": text})
+    return text
+
+
 def _check_out_next_release(shop: Installation) -> None:
-    """Check out the working tree with one more migration, which packers keep from rolling back."""
+    """Check out the working tree with one more migration."""
     shop.check_out_working_tree()
     versions = shop.clone / "shared/persistence/migrations/versions"
     newest = int(max(versions.glob("[0-9]*.py")).name[:4])
     (versions / f"{newest + 1:04}_next.py").write_text(_MIGRATION.format(newest + 1, newest))
-    blockers = shop.clone / "cli/src/ai_platform/rollback/blockers.py"
-    blockers.write_text(blockers.read_text() + _BLOCKER.format(newest + 1))
 
 
 def _restore(shop: Installation, **variables: str) -> str:

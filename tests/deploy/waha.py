@@ -1,6 +1,7 @@
 """The fake WAHA as a container's process. It keeps its session in SQLite, in WAHA's volume.
 
 `POST /chat` plays a new customer: it calls the session's webhook, and answers with the reply.
+`POST /count` tells how often a text was sent since the container started.
 """
 
 import asyncio
@@ -41,6 +42,8 @@ class Waha(fake_waha.FakeWaha):
     async def _do(self, call, key):
         if call.path == "/chat":
             return fake_waha._json(200, await self._chat(call.json["text"]))
+        if call.path == "/count":
+            return fake_waha._json(200, self.texts().count(call.json["text"]))
         answer = await super()._do(call, key)
         if call.method != "GET" and call.path.startswith("/api/sessions"):
             configs = [(name, json.dumps(each.config)) for name, each in self.sessions.items()]

@@ -157,9 +157,20 @@ def test_no_lasting_service_disables_its_health_check(services: dict[str, Any]) 
     assert not [name for name, each in lasting.items() if "disable" in each.get("healthcheck", {})]
 
 
-def test_a_rollback_leaves_migrations_and_backups_with_the_newest_image() -> None:
-    services = load(SECRETS | {"ROLLBACK_TAG": "earlier"})["services"]
-    assert {name for name, each in services.items() if "earlier" in each["image"]} == set(OURS)
+def test_after_a_rollback_no_newer_image_migrates() -> None:
+    images = [e["image"] for e in load(SECRETS | {"ROLLBACK_TAG": "earlier"})["services"].values()]
+    assert {each.partition(":")[2] for each in images if "ai-platform" in each} == {"earlier"}
+
+
+def test_a_trial_reaches_neither_the_outside_nor_the_shops_data(services: dict[str, Any]) -> None:
+    trial = load(SECRETS | {"UPGRADE_TRIAL": "1"})
+    for name in OURS:
+        tried = trial["services"][name]
+        assert all(trial["networks"][each].get("internal") for each in tried["networks"])
+        for setting in ("DATABASE_URL", "RABBITMQ_URL", "MEDIA_DIR"):
+            assert tried["environment"][setting] != services[name]["environment"][setting]
+    for name in ("caddy", "waha"):
+        assert not {*trial["services"][name]["networks"]} & {*tried["networks"]}
 
 
 def test_no_worker_has_the_recovery_key(services: dict[str, Any]) -> None:

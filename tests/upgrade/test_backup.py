@@ -202,7 +202,8 @@ def test_a_backup_without_keys_needs_the_right_ones(backup, folder):
     assert not (folder / "new").exists()
     done = run(*restore, "--keys", backup.parent / "old/credentials.json")
     assert "Warning" not in done.stdout
-    assert (folder / "new/credentials.json").read_bytes() == FILES["credentials.json"]
+    stored = json.loads((folder / "new/credentials.json").read_text())
+    assert {name.upper(): key for name, key in stored.items() if key} == KEYS
 
 
 async def test_daily_backups_are_taken_once_a_day_and_expire(test_database, tmp_path):

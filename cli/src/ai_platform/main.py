@@ -19,6 +19,7 @@ from ai_platform.commands import (
     dead_letters,
     demo,
     doctor,
+    go_back,
     go_live,
     jobs,
     keys,
@@ -76,6 +77,7 @@ cli.command("ai-tests")(ai_tests.compare)
 cli.command("self-test")(self_test.self_test)
 cli.command("check-heartbeat")(self_test.check_heartbeat)
 cli.command("go-live")(go_live.go_live)
+cli.command("go-back")(go_back.go_back)
 
 
 def _print_version(requested: bool) -> None:

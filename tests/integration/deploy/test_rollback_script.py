@@ -2,37 +2,71 @@
 
 import pytest
 
-from tests.support.servers.deploy_server import LIVE, START, UPGRADE
+from tests.support.servers.deploy_server import LIVE, START, TRIAL, UPGRADE
+
+MIGRATES = UPGRADE | {"REVISION": "0300"}
+RESTORE = "go-back - --never-ran"
+DROP = "go-back - --drop-newer-data"
+QUESTION = "type yes"
+
+
+def is_as_before(live):
+    return (live.release(), live.schema(), live.is_open()) == ("one", "0105", True)
+
+
+def test_the_new_release_goes_live_only_after_its_trial(live):
+    assert live.deploy(**MIGRATES), live.said
+    before = ("build", "stop commerce", "stop daily-backup", "REVOKE", "-T backup", "-T migrate")
+    assert live.called(*before, TRIAL, "trial compose run", "DROP DATABASE", "GRANT", START)
+    [live_start] = [call for call in live.calls if call.startswith(START)]
+    assert "--no-deps" not in live_start
+    assert (live.release(), live.schema(), live.is_open()) == ("two", "0300", True)
 
 
 @pytest.mark.parametrize(
-    ("release", "checks"), [("crashes", "0"), ("hangs", "0"), ("crashes", "1")]
+    ("fault", "is_restored"),
+    [
+        ({"RELEASE": "crashes"}, True),
+        ({"RELEASE": "mute"}, True),
+        ({"WAHA": "crashes"}, True),
+        ({"FAILS": "CREATE DATABASE"}, True),
+        ({"SIGNAL": "INT", "SIGNAL_AT": "self-test"}, True),
+        ({"SIGNAL": "HUP", "SIGNAL_AT": "-T migrate"}, True),
+        ({"FAILS": "-T migrate"}, False),
+        ({"RELEASE": "hangs", "REVISION": ""}, False),
+    ],
+    ids=str,
 )
-def test_a_release_that_does_not_become_healthy_is_undone(live, release, checks):
-    assert not live.deploy(**LIVE, RELEASE=release, CHECKS=checks)
+def test_a_failed_upgrade_is_undone(live, fault, is_restored):
+    assert not live.deploy(**MIGRATES | fault)
     assert "The previous release is running again" in live.said
-    assert ("could not be checked" in live.said) == (checks == "1")
-    assert live.release() == "one"
-    assert live.called("compose logs", "compose stop", "rollback-check 0104", "--no-deps")
-    assert not live.called("image rm")
-    assert live.deploy(**UPGRADE), live.said
-    assert (live.release(), "ROLLBACK_TAG" in live.settings()) == ("two", False)
-    assert live.make("rollback", **LIVE), live.said
-    assert live.release() == "one"
+    assert is_as_before(live)
+    assert (live.called(RESTORE, "GRANT", START), live.called("go-back")) == (is_restored,) * 2
+    assert all("--no-deps" in call for call in live.calls if START in call)
+    assert live.sessions() == ["one"] * (2 if "WAHA" in fault else 1)
 
 
-def test_a_failed_release_stays_if_going_back_would_lose_data(live):
-    assert not live.deploy(**LIVE, RELEASE="crashes", CHECKS="3")
-    assert "1 member is a packer" in live.said
-    assert live.release() == "crashes"
-    assert live.calls[-1].endswith("--no-recreate")
-
-
+@pytest.mark.parametrize(
+    "fault", [{"SIGNAL": "KILL", "SIGNAL_AT": "self-test"}, {"RELEASE": "mute", "FAILS": "go-back"}]
+)
 @pytest.mark.parametrize("target", ["deploy", "rollback"])
-def test_a_broken_release_that_was_left_running_is_not_the_way_back(live, target):
-    assert not live.deploy(**LIVE, RELEASE="crashes", CHECKS="3")
-    live.make(target, **LIVE, RELEASE="hangs")
-    assert live.release() == "one"
+def test_an_upgrade_that_was_not_undone_is_undone_by_the_next_run(live, fault, target):
+    assert not live.deploy(**MIGRATES | fault)
+    assert (live.schema(), live.is_open()) == ("0300", False)
+    assert "SIGNAL" in fault or "run 'make rollback' to start it" in live.said
+
+    assert live.make(target, **MIGRATES, SKIP="chat"), live.said
+    if target == "deploy":
+        assert live.called(RESTORE, "GRANT", "REVOKE", "-T backup", "-T migrate", TRIAL)
+        assert (live.release(), "ROLLBACK_TAG" in live.settings()) == ("two", False)
+        assert live.make("rollback", **LIVE, DROP_NEWER_DATA="1"), live.said
+    assert is_as_before(live)
+
+
+def test_a_release_that_has_gone_live_is_not_undone_unasked(live):
+    assert not live.deploy(**MIGRATES, FAILS="--scale gateway=1 END")
+    assert "Or run 'make rollback'" in live.said
+    assert (live.schema(), live.is_open(), live.called("go-back")) == ("0300", True, False)
 
 
 def test_a_failed_build_leaves_a_rollback_in_place(live):
@@ -41,24 +75,51 @@ def test_a_failed_build_leaves_a_rollback_in_place(live):
     assert live.settings()["ROLLBACK_TAG"] == "ai-platform-deployed"
 
 
-def test_a_rollback_goes_back_one_release_and_keeps_the_scale(live):
+def test_a_rollback_drops_newer_data_only_when_told_to(live):
+    def keeps_running():
+        return (live.release(), live.schema(), live.called(DROP)) == ("two", "0300", False)
+
+    assert live.deploy(**MIGRATES)
+    assert not live.make("rollback", **LIVE)
+    assert "Orders: 2" in live.said
+    assert "make rollback DROP_NEWER_DATA=1" in live.said
+    assert (keeps_running(), live.called("stop")) == (True, False)
+    assert not live.answer("rollback", answers=[(QUESTION, "y")], **LIVE)
+    assert (keeps_running(), live.called("stop")) == (True, False)
+
+    # an order arrives while the question is open
+    answers = [(QUESTION, "yes"), (QUESTION, "no")]
+    assert not live.answer("rollback", answers=answers, **LIVE, LATE_ORDERS="3")
+    assert "Orders: 3" in live.said
+    assert (keeps_running(), live.called("compose stop", "start commerce")) == (True, True)
+    assert not live.make("rollback", **LIVE, DROP_NEWER_DATA="1", BACKUP_TEXT="damaged")
+    assert (keeps_running(), live.called("compose stop", "start commerce")) == (True, True)
+
+    assert live.answer("rollback", answers=[(QUESTION, "yes")], **LIVE), live.said
+    assert live.called("compose stop", "-T backup END", DROP, "flushall", START)
+    assert is_as_before(live)
+    assert [name[:20] for name in live.backups()] == [
+        "before-rollback-0300",
+        "before-upgrade-0105-",
+    ]
+
+
+def test_a_rollback_needs_the_backup_from_before_the_upgrade(live):
+    assert live.deploy(**MIGRATES)
+    (live.path / "backups" / live.backups()[0]).unlink()
+    assert not live.make("rollback", **LIVE, DROP_NEWER_DATA="1")
+    assert ("needs a backup of schema 0105" in live.said, live.called("stop")) == (True, False)
+
+
+def test_a_rollback_on_the_same_schema_keeps_the_data_and_the_scale(live):
     assert live.deploy(**UPGRADE)
     assert live.deploy(**UPGRADE)
     assert live.make("rollback", **LIVE, WORKERS="1 2"), live.said
-    assert live.release() == "one"
-    assert live.called("rollback-check", "compose stop", "rollback-check", "--scale llm-worker=2")
+    assert (live.release(), live.called("go-back")) == ("one", False)
+    assert live.called("--scale llm-worker=2")
+    assert (live.called("stop waha"), live.sessions()) == (False, ["one", "one"])
     assert not live.make("rollback", **LIVE)
     assert ("no earlier release" in live.said, live.release()) == (True, "one")
-
-
-@pytest.mark.parametrize(("checks", "stopped"), [("3", False), ("1", False), ("0 3", True)])
-def test_a_refused_rollback_leaves_the_release_running(live, checks, stopped):
-    assert live.deploy(**UPGRADE)
-    assert not live.make("rollback", **LIVE, CHECKS=checks)
-    assert "1 member is a packer" in live.said
-    assert (live.release(), live.called(START)) == ("two", False)
-    assert live.called("compose stop") == live.called("compose stop", "start commerce") == stopped
-    assert live.make("rollback", **LIVE), live.said
 
 
 def test_an_empty_folder_has_nothing_to_roll_back(server):
@@ -67,38 +128,16 @@ def test_an_empty_folder_has_nothing_to_roll_back(server):
     assert server.is_untouched()
 
 
-def test_a_release_that_answers_no_chat_is_undone(live):
-    assert not live.deploy(**LIVE, RELEASE="mute")
-    assert "The previous release is running again" in live.said
-    assert live.release() == "one"
-    assert live.called(START, "self-test", "rollback-check")
-    assert not live.called("rollback-check", "self-test")  # 0.4.0 has no such command
-
-
-def test_a_release_that_answers_no_chat_and_was_left_running_is_not_the_way_back(live):
-    assert not live.deploy(**LIVE, RELEASE="mute", CHECKS="3")
-    assert not live.deploy(**LIVE, RELEASE="crashes")
-    assert live.release() == "one"
-
-
-@pytest.mark.parametrize(
-    ("state", "remark"),
-    [
-        ({"RELEASE": "two", "SELF_TEST": "2"}, "older than 0.5.0"),
-        ({"RELEASE": "mute", "STANDBY": "replaced"}, "make go-live"),
-        ({"RELEASE": "mute", "SKIP": "chat"}, "is running"),
-    ],
-)
-def test_a_release_that_cannot_play_a_chat_stays(live, state, remark):
-    assert live.deploy(**LIVE, **state), live.said
-    assert (live.release(), remark in live.said) == (state["RELEASE"], True)
+def test_the_chat_can_be_skipped(live):
+    assert live.deploy(**LIVE, RELEASE="mute", SKIP="chat"), live.said
+    assert live.release() == "mute"
 
 
 def test_waha_goes_back_with_its_sessions_from_before_the_upgrade(live):
     assert live.deploy(**LIVE, WAHA="two"), live.said
-    assert live.called("pull waha:two", "stop waha", "tar -c", START)
+    assert live.called("pull waha:two", "self-test", "stop waha", "tar -c", "GRANT", START)
     [saved] = (live.path / "backups").glob("waha-*")
-    assert (live.sessions(), saved.stat().st_mode & 0o777) == (["one", "two"], 0o600)
+    assert (set(live.sessions()), saved.stat().st_mode & 0o777) == ({"one", "two"}, 0o600)
 
     assert live.make("rollback", **LIVE, WAHA="two"), live.said
     assert (live.running("waha"), live.sessions()) == ("sha256:waha-one", ["one", "one"])
@@ -109,22 +148,9 @@ def test_waha_goes_back_with_its_sessions_from_before_the_upgrade(live):
     assert not list((live.path / "backups").glob("waha-*"))
 
 
-def test_a_waha_that_crashes_is_undone(live):
-    assert not live.deploy(**UPGRADE, WAHA="crashes")
-    assert "The previous release is running again" in live.said
-    assert (live.release(), live.sessions()) == ("one", ["one", "one"])
-
-
-def test_the_same_waha_keeps_its_current_sessions(live):
-    assert live.deploy(**UPGRADE)
-    assert not live.called("stop waha")
-    assert live.make("rollback", **LIVE), live.said
-    assert (live.called("stop waha"), live.sessions()) == (False, ["one", "one"])
-
-
 def test_waha_is_not_replaced_unless_its_sessions_were_saved(live):
     assert not live.deploy(**UPGRADE, WAHA="two", FAILS="tar -c")
-    assert (live.called(START), live.calls[-1]) == (False, "compose start waha")
+    assert (is_as_before(live), live.running("waha")) == (True, "sha256:waha-one")
     assert not list((live.path / "backups").glob("waha-*"))
 
 

@@ -1,6 +1,7 @@
 """`make deploy`, with stand-ins for Docker and the server's tools."""
 
 import fcntl
+import os
 
 import pytest
 
@@ -138,16 +139,7 @@ def test_an_upgrade_backs_up_here_and_to_the_bucket_and_then_migrates(live):
     live.env_file.write_text(f"{live.env_file.read_text()}BACKUP_S3_BUCKET=toko\n")
     before = live.env_file.read_bytes()
     assert live.deploy(None, **UPGRADE), live.said
-    steps = (
-        "build",
-        "-T backup",
-        "backup --to-bucket",
-        "-T migrate",
-        START,
-        "doctor",
-        "setup-link",
-    )
-    assert live.called(*steps)
+    assert live.called("build", "--to-bucket", "stop", "-T backup", "-T migrate", START, "doctor")
     assert (live.release(), live.env_file.read_bytes()) == ("two", before)
     [name] = live.backups()
     assert name.startswith("before-upgrade-0105-20")
@@ -180,6 +172,7 @@ def test_missing_swap_does_not_keep_a_running_shop_from_an_upgrade(live):
 def test_a_server_on_standby_is_upgraded_without_the_bucket(live):
     live.env_file.write_text(f"{live.env_file.read_text()}BACKUP_S3_BUCKET=toko\n")
     assert live.deploy(**UPGRADE, STANDBY="replaced"), live.said
+    assert "make go-live" in live.said
     assert (live.called("-T backup"), live.called("--to-bucket")) == (True, False)
 
 
@@ -199,18 +192,22 @@ def test_old_images_are_removed_except_the_previous_release(live):
 
 @pytest.mark.parametrize(
     "fault",
-    [{"FAILS": "-T backup"}, {"FAILS": "psql"}]
-    + [{"BACKUP_TEXT": damaged} for damaged in ("", "PK", f"Container created\n{BACKUP}")],
+    [
+        {"FAILS": "-T backup END"},
+        {"FAILS": "psql"},
+        {"NEEDED_GB": "31"},
+        {"BACKUP_TEXT": f"Container created\n{BACKUP}"},
+        {"SIGNAL": "INT", "SIGNAL_AT": "-T backup END"},
+    ],
 )
-def test_nothing_is_upgraded_without_a_backup(live, fault):
-    before = live.env_file.read_bytes()
+def test_nothing_is_upgraded_without_a_backup_and_room(live, fault):
     earlier = live.path / "backups/before-upgrade-0105.zip"
     earlier.write_text("earlier")
     assert not live.deploy("baru.example.com", **UPGRADE, **fault)
-    assert "so nothing was" in live.said
-    assert not any(live.called(part) for part in ("migrate", START))
+    assert not live.called("-T migrate")
+    assert (live.release(), live.is_open()) == ("one", True)
     assert (live.backups(), earlier.read_text()) == ([earlier.name], "earlier")
-    assert live.env_file.read_bytes() == before
+    assert live.settings()["PUBLIC_DOMAIN"] == DOMAIN
 
 
 def test_the_platforms_own_archive_is_accepted(live, tmp_path):
@@ -221,14 +218,7 @@ def test_the_platforms_own_archive_is_accepted(live, tmp_path):
     assert (live.path / "backups" / live.backups()[0]).read_bytes() == written.read_bytes()
 
 
-@pytest.mark.parametrize("signal", ["INT", "HUP"])
-def test_an_interrupted_backup_leaves_no_file(live, signal):
-    assert not live.deploy(**UPGRADE, SIGNAL=signal)
-    assert live.calls[-1].endswith("-T backup")
-    assert live.backups() == []
-
-
-@pytest.mark.parametrize("fault", [{}, {"FAILS": "python -c"}])
+@pytest.mark.parametrize("fault", [{}, {"FAILS": "gateway python -c"}])
 def test_a_changed_address_is_the_last_thing_said(live, fault):
     live.deploy("baru.example.com", **LIVE, **fault)
     *_, last = (line for line in live.said.splitlines() if not line.startswith("make"))
@@ -243,16 +233,18 @@ def test_containers_can_read_the_files_of_a_private_clone(server):
     assert [path.stat().st_mode & 0o007 for path in files] == [0o5, 0o4]
 
 
-@pytest.mark.parametrize("step", ["compose build", "settings_or_exit", "-T migrate"])
+@pytest.mark.parametrize("step", ["compose build", "settings_or_exit"])
 def test_no_service_is_replaced_after_a_failed_step(live, step):
-    assert not live.deploy(**LIVE, FAILS=step)
+    assert not live.deploy(**UPGRADE, FAILS=step)
     assert "make deploy' again" in live.said
-    assert not live.called(START)
+    assert not live.called("stop")
 
 
 def test_backups_are_deleted_only_after_a_good_upgrade(live):
-    for schema in ("0101", "0102", "0103", "0104"):
-        assert not live.deploy(**UPGRADE | {"SCHEMA": schema}, FAILS="-T migrate")
+    for schema in ("0101", "0102", "0103"):
+        (live.path / f"backups/before-upgrade-{schema}-20260101T000000Z.zip").touch()
+        os.utime(live.path / "backups" / live.backups()[-1], (int(schema),) * 2)
+    assert not live.deploy(**UPGRADE | {"SCHEMA": "0104"}, FAILS="-T migrate")
     assert len(live.backups()) == 4
     assert live.deploy(**UPGRADE)
     assert [name.split("-")[2] for name in live.backups()] == ["0103", "0104", "0105"]

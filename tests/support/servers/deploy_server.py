@@ -40,6 +40,7 @@ UPGRADE = LIVE | {"RELEASE": "two"}
 READS = ("compose version", "buildx version", "info", "ps", "volume ls", "inspect", "image inspect")
 READS += ("compose config",)
 START = "compose up --detach --no-build"
+TRIAL = f"trial {START}"
 
 
 def bucket_answers(name, secret):
@@ -59,7 +60,10 @@ class Server:
         for name in ("Makefile", ".env.example"):
             shutil.copy(ROOT / name, self.path)
         self._state = folder / "docker"
-        for path in (self.bin, self._state / "images", self._state / "running"):
+        for path in (
+            self.bin,
+            *(self._state / name for name in ("images", "running", "revisions")),
+        ):
             path.mkdir(parents=True)
         for name in REAL.split():
             (self.bin / name).symlink_to(shutil.which(name))
@@ -117,7 +121,8 @@ class Server:
         )
 
     def _finish(self, process):
-        self.calls = [c for c in self._log.read_text().splitlines() if not c.startswith(READS)]
+        calls = self._log.read_text().splitlines()
+        self.calls = [c for c in calls if not c.removeprefix("trial ").startswith(READS)]
         return process.returncode == 0
 
     def called(self, *parts):
@@ -142,6 +147,14 @@ class Server:
         """Return the one release that the four services run."""
         [release] = {(self._state / "running" / name).read_text().split("-")[-1] for name in OURS}
         return release.strip()
+
+    def schema(self):
+        migrated = self._state / "schema"
+        return migrated.read_text().strip() if migrated.exists() else LIVE["SCHEMA"]
+
+    def is_open(self):
+        """Return whether the services may connect to the database."""
+        return not (self._state / "closed").exists()
 
     def running(self, service):
         return (self._state / "running" / service).read_text().strip()

@@ -2,12 +2,13 @@
 # Stands in for the programs that the scripts in infra/deploy call, under each of their names.
 # The test describes the server in variables. Docker's commands are recorded in $CALLS. In $STATE,
 # images/ has a file for each image name, and running/ one for each service: both hold an image id,
-# or a database server's image name. `sessions` stands for WAHA's volume.
+# or a database server's image name. `sessions` stands for WAHA's volume, `schema` for a
+# migrated database, and `closed` for a closed one. revisions/ has the schema that an image needs.
 # One deployment calls this over a hundred times, so the frequent calls start no further process.
 newline='
 '
-call=$*
-[ "${0##*/}" != docker ] || echo "${call%%"$newline"*}" >>"$CALLS"
+call="$* END"
+[ "${0##*/}" != docker ] || echo "${UPGRADE_TRIAL:+trial }${call%%"$newline"*}" >>"$CALLS"
 for last; do :; done
 images=$STATE/images running=$STATE/running
 
@@ -34,7 +35,7 @@ configured() {
 start() { read -r id <"$images/${2##*/}" && echo "$id" >"$running/$1"; }
 
 up() {
-    tag=$(stored ROLLBACK_TAG)
+    tag=${ROLLBACK_TAG-$(stored ROLLBACK_TAG)}
     for service in commerce-agent llm-worker messenger gateway; do
         start $service "ai-platform-$service:${tag:-latest}"
     done
@@ -45,6 +46,14 @@ up() {
 up_waha() {
     start waha "$(configured waha)"
     read -r id <"$running/waha" && echo "${id##*-}" >>"$STATE/sessions"
+}
+
+servers() { for each in postgres redis rabbitmq; do configured $each >"$running/$each"; done; }
+
+# revision IMAGE
+revision() {
+    read -r id <"$images/${1##*/}"
+    show "$STATE/revisions/$id" 2>/dev/null || echo "$SCHEMA"
 }
 
 containers() {
@@ -68,31 +77,35 @@ health() {
     esac
 }
 
-case "${0##*/} $*" in
+case "${0##*/} $call" in
 *"${FAILS:-nothing fails}"*) echo "it failed" >&2 && exit 1 ;;
+*"${SIGNAL_AT:-no signal}"*) trap 'kill -s "$SIGNAL" 0' EXIT ;;
+esac
+
+case "${0##*/} $*" in
 "docker compose version"*) echo "$COMPOSE" ;;
 "docker buildx version") echo "github.com/docker/buildx $BUILDX 1" ;;
 "docker info"*) echo "$ENGINE $ARCH $MEMORY /var/lib/docker" ;;
 "docker ps --all"*) containers "$@" ;;
+"docker ps --quiet"*) ;;
 "docker ps"*) lines "$RUNNING" ;;
 "docker volume ls"*) lines "$VOLUMES" ;;
 "docker compose build"* | "docker compose pull"*)
     echo "sha256:$last-$RELEASE" >"$images/ai-platform-$last:latest"
+    [ -z "$REVISION" ] || echo "$REVISION" >"$STATE/revisions/sha256:$last-$RELEASE"
     ;;
 "docker compose up"*--no-recreate*) ;;
 "docker compose up"*"--no-deps waha") up_waha ;;
 "docker compose up"*--no-deps*) up ;;
-"docker compose up"*)
-    up && up_waha
-    for service in postgres redis rabbitmq; do configured $service >"$running/$service"; done
-    ;;
+"docker compose up"*--wait*) servers ;;
+"docker compose up"*) up && up_waha && servers ;;
 "docker compose config --images") for each in waha postgres redis rabbitmq; do configured $each; done ;;
 "docker compose config --images"*) configured "$last" ;;
 "docker pull"*) echo "sha256:${2%:*}-${2#*:}" >"$images/${2##*/}" ;;
 "docker run"*--entrypoint*) echo "version ${7#*:}" ;;
 *"tar -c .") cat "$STATE/sessions" ;;
 *"tar -x"*) cat >"$STATE/sessions" ;;
-*self-test*) ! grep -q mute "$running/commerce-agent" && exit "${SELF_TEST:-0}" ;;
+*self-test*) ! grep -q mute "$running/commerce-agent" ;;
 *--check-bucket) [ "$BACKUP_S3_SECRET_ACCESS_KEY" = "$RIGHT" ] || ! echo "wrong secret" ;;
 *check-heartbeat) [ "$HEARTBEAT_URL" = "$RIGHT" ] || ! echo "wrong address" ;;
 "docker tag"*) echo "$2" >"$images/${3##*/}" ;;
@@ -100,22 +113,21 @@ case "${0##*/} $*" in
 "docker image inspect"*) shift 4 && for name; do show "$images/${name##*/}" || exit; done ;;
 "docker inspect"*RestartCount*) health ;;
 "docker inspect"*) shift 3 && for name; do show "$running/$name"; done ;;
-"docker run"*) echo 0104 ;;
-*rollback-check*)
-    # $CHECKS has the exit code of each call
-    code=$(echo "$CHECKS" | awk -v call="$(grep -c rollback-check "$CALLS")" '{ print $call }')
-    [ "${code:-0}" = 0 ] || { echo "1 member is a packer" && exit "$code"; }
-    ;;
+"docker run"*) revision "$5" ;;
+*"-T migrate") revision ai-platform-gateway:latest >"$STATE/schema" ;;
+*"go-back -") grep -q "compose stop" "$CALLS" && echo "Orders: ${LATE_ORDERS:-2}" || echo "Orders: 2" ;;
+*go-back*) rm "$STATE/schema" ;;
+*"REVOKE CONNECT"*) name=${last%\'} && echo "${name##*\'}" >"$STATE/closed" ;;
+*"GRANT CONNECT"*) rm -f "$STATE/closed" ;;
+*pg_shdescription*) [ ! -e "$STATE/closed" ] || show "$STATE/closed" ;;
+*pg_database_size*) echo "${NEEDED_GB:-1}" ;;
 *"recovery-key --new") echo AGE-SECRET-KEY-1NEW ;;
 *"--only settings") [ "$RECOVERY_KEY" = "${RIGHT:-$RECOVERY_KEY}" ] && printf %s "$STORED_SETTINGS" ;;
 *"FROM installation"*) echo "$STANDBY" ;;
 *to_regclass*) [ -z "$SCHEMA" ] || echo alembic_version ;;
-*version_num*) echo "$SCHEMA" ;;
+*version_num*) show "$STATE/schema" 2>/dev/null || echo "$SCHEMA" ;;
 *"FROM tenants") echo 1 ;;
-*"-T backup")
-    if [ -n "$BACKUP_FILE" ]; then cat "$BACKUP_FILE"; else printf %s "$BACKUP_TEXT"; fi
-    [ -z "$SIGNAL" ] || kill -s "$SIGNAL" 0
-    ;;
+*"-T backup") if [ -n "$BACKUP_FILE" ]; then cat "$BACKUP_FILE"; else printf %s "$BACKUP_TEXT"; fi ;;
 *setup-link*) echo "the link" ;;
 "free "*) echo "Swap: $SWAP_KB 0 $SWAP_KB" ;;
 "lscpu "*) echo "Flags: $CPU_FLAGS" ;;

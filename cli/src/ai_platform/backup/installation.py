@@ -7,6 +7,7 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 
 from ai_platform.backup.create import Source
+from ai_platform.backup.keys import Keys, environment_keys
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.environment import DATABASE
@@ -66,6 +67,17 @@ async def open_source(named_dir: Path | None) -> AsyncIterator[Source]:
         yield Source(
             owner_url=owner_url, media=data_dir.media, data_dir=data_dir, pepper=_pepper(data_dir)
         )
+
+
+def key_sources(data_dir: DataDir | None) -> list[Keys]:
+    """List the sources of keys in the order in which the platform reads them when it starts."""
+    variables, env_file = environment_keys()
+    has_keys = data_dir is not None and data_dir.credentials.exists()
+    return [
+        variables,
+        *([Keys.read(data_dir.credentials)] if data_dir and has_keys else []),
+        env_file,
+    ]
 
 
 def media_dir_of(named_dir: Path | None) -> Path | None:

@@ -1,4 +1,4 @@
-"""Loading a backup's rows into an empty database, in one transaction."""
+"""Loading a backup's rows into a database, in one transaction."""
 
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
@@ -16,9 +16,11 @@ from shared.persistence.migrate import apply_migrations, lock_schema
 
 _SEEDED: Final = frozenset({"agent_configs", "alembic_version", "llm_configs", "prompt_templates"})
 """Tables that have rows as soon as they are migrated."""
+_OWNER: Final = "SELECT relowner FROM pg_class WHERE oid = 'alembic_version'::regclass"
 _TABLES: Final = """
     SELECT relname FROM pg_class
     WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'
+      AND relowner = coalesce($1, relowner)
       AND oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')
     ORDER BY relname <> 'tenants', relname
     """
@@ -53,22 +55,31 @@ need a superuser.
 
 
 class DatabaseLoader:
-    """An open transaction in an empty database. Nothing is visible before it commits."""
+    """An open transaction of the owner. Nothing is visible before it commits."""
 
     def __init__(self, connection: AsyncConnection, driver: asyncpg.Connection) -> None:
         self.connection = connection
         self.driver = driver
 
+    async def load_and_migrate(self, archive: ArchiveReader, progress: Progress) -> list[str]:
+        """`load` into an empty database, and migrate to the newest schema."""
+        # what `database setup` or `migrate` made: the backup's schema may be older
+        dropped = await self.drop_schema() if await _table_names(self.driver) else []
+        skipped = await self.load(archive, progress)
+        await apply_migrations(self.connection)
+        if foreign := sorted(set(dropped) - set(await _table_names(self.driver))):
+            raise _not_empty(f"has the table {foreign[0]}")
+        return skipped
+
     async def load(self, archive: ArchiveReader, progress: Progress) -> list[str]:
-        """Build the backup's schema, load its rows, and migrate to the newest schema.
+        """Build the backup's schema and load its rows.
 
         Returns:
             The backup's tables that are not the platform's own and were left out.
         """
         manifest = archive.manifest
-        dropped = await self._drop_unused_schema()
         await apply_migrations(self.connection, manifest.revision)
-        present = await _table_names(self.driver)
+        present = await _table_names(self.driver, await self.driver.fetchval(_OWNER))
         tables = [table for table in manifest.tables if table.name in present]
         guards = await self.driver.fetch(_GUARDS)
         await self.driver.execute(";".join(guard["remove"] for guard in guards))
@@ -82,21 +93,15 @@ class DatabaseLoader:
             "SELECT setval(to_regclass(quote_ident($1)), $2)", manifest.sequences.items()
         )
         await self.driver.execute(f"ANALYZE {', '.join(map(quote_name, present))}")
-        await apply_migrations(self.connection)
-        if foreign := sorted(set(dropped) - set(await _table_names(self.driver))):
-            raise _not_empty(f"has the table {foreign[0]}")
         return [table.name for table in manifest.tables if table.name not in present]
 
-    async def _drop_unused_schema(self) -> list[str]:
-        """Remove what ``database setup`` or ``migrate`` made: the backup's schema may be older."""
-        tables = await _table_names(self.driver)
-        if tables:
-            owner = await self.driver.fetchval(
-                "SELECT relowner FROM pg_class WHERE oid = 'alembic_version'::regclass"
-            )
-            await self.driver.execute(f"DROP TABLE {', '.join(map(quote_name, tables))}")
-            for (statement,) in await self.driver.fetch(_DROP_FUNCTIONS, owner):
-                await self.driver.execute(statement)
+    async def drop_schema(self) -> list[str]:
+        """Remove the tables and functions of the schema's owner, and return the tables' names."""
+        owner = await self.driver.fetchval(_OWNER)
+        tables = await _table_names(self.driver, owner)
+        await self.driver.execute(f"DROP TABLE {', '.join(map(quote_name, tables))}")
+        for (statement,) in await self.driver.fetch(_DROP_FUNCTIONS, owner):
+            await self.driver.execute(statement)
         return tables
 
     async def _copy(
@@ -116,12 +121,8 @@ class DatabaseLoader:
 
 
 @asynccontextmanager
-async def open_empty_database(owner_url: str) -> AsyncIterator[DatabaseLoader]:
-    """Begin the transaction of a restore. It commits if the block ends without an error.
-
-    Raises:
-        CommandFailed: the database is not empty.
-    """
+async def open_loader(owner_url: str) -> AsyncIterator[DatabaseLoader]:
+    """Begin the transaction of a restore. It commits if the block ends without an error."""
     engine = create_engine(owner_url)
     try:
         async with engine.begin() as connection:
@@ -129,10 +130,17 @@ async def open_empty_database(owner_url: str) -> AsyncIterator[DatabaseLoader]:
             driver = (await connection.get_raw_connection()).driver_connection
             assert driver is not None
             await driver.execute(COPY_SETTINGS)
-            await _require_empty(driver)
             yield DatabaseLoader(connection, driver)
     finally:
         await engine.dispose()
+
+
+@asynccontextmanager
+async def open_empty_database(owner_url: str) -> AsyncIterator[DatabaseLoader]:
+    """Like `open_loader`. Raises `CommandFailed` if the database is not empty."""
+    async with open_loader(owner_url) as loader:
+        await _require_empty(loader.driver)
+        yield loader
 
 
 async def _require_empty(driver: asyncpg.Connection) -> None:
@@ -155,8 +163,8 @@ async def _require_no_rows(driver: asyncpg.Connection, tables: list[str]) -> Non
             raise _not_empty("has shops" if table == "tenants" else f"has rows in {table}")
 
 
-async def _table_names(driver: asyncpg.Connection) -> list[str]:
-    return [name for (name,) in await driver.fetch(_TABLES)]
+async def _table_names(driver: asyncpg.Connection, owner: int | None = None) -> list[str]:
+    return [name for (name,) in await driver.fetch(_TABLES, owner)]
 
 
 def _not_empty(reason: str) -> CommandFailed:

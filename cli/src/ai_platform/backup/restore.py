@@ -120,6 +120,12 @@ async def restore_embedded(
     return restored
 
 
+def require_fitting(archive: ArchiveReader, keys: Sequence[Keys]) -> None:
+    """Raise `CommandFailed` unless this version and the master key can open the backup."""
+    _require_known_schema(archive)
+    _choose_keys(archive, keys, without_secrets=False)
+
+
 def included_keys(archive: ArchiveReader) -> Keys:
     """Return the keys inside the backup, which may be none."""
     source = "the backup"
@@ -142,7 +148,7 @@ async def _restore(
         await files.enter_async_context(
             restored_media(archive, media, progress, to_bucket=not rehearsal)
         )
-        skipped = await database.load(archive, progress)
+        skipped = await database.load_and_migrate(archive, progress)
         restored = Restored(work=await settle_pending_work(database.driver), keys=keys)
         await begin_review(database.driver, missing_since=archive.manifest.created_at)
         restored.withdrawn = await withdraw_access(

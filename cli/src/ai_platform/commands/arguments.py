@@ -19,7 +19,7 @@ lazy from shared.kernel.errors import DomainError
 lazy from shared.observability.process import settings_problem
 lazy from shared.persistence.connect import UnusableDatabaseUrl
 lazy from shared.persistence.database import UnsafeRole
-lazy from shared.persistence.migrate import NewerSchema
+lazy from shared.persistence.revision import SchemaConflict
 lazy from shared.security.crypto import WeakKey
 
 DataDirOption = Annotated[
@@ -78,7 +78,7 @@ def _error_message(error: Exception) -> str | None:
     match error:
         case DomainError():
             return error.detail
-        case UnsafeRole() | WeakKey() | UnusableDatabaseUrl() | NewerSchema():
+        case UnsafeRole() | WeakKey() | UnusableDatabaseUrl() | SchemaConflict():
             return str(error)
         case ArgumentError():
             return (

@@ -8,7 +8,7 @@ from contextlib import contextmanager, nullcontext
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryFile
-from typing import IO, Annotated, Any, Literal
+from typing import Annotated, Any, Literal
 
 import typer
 lazy import asyncpg
@@ -71,7 +71,7 @@ def backup(
     if to_bucket == (out is not None) or (to_bucket and no_keys):
         raise typer.BadParameter("give either --out FILE, or --to-bucket without --no-keys")
     if out is None:
-        typer.echo(run(_guarded("backup", _upload(data_dir))))
+        typer.echo(run(guarded("backup", _upload(data_dir))))
         return
     if out == _STREAM and sys.stdout.isatty():
         raise CommandFailed("A backup is not text: redirect the output to a file")
@@ -79,7 +79,7 @@ def backup(
         raise CommandFailed(f"{out} is a folder or a device: give --out the name of a file")
     if not out.parent.is_dir():
         raise CommandFailed(f"The folder {out.parent} does not exist")
-    summary = run(_guarded("backup", _backup(out, data_dir, with_keys=not no_keys)))
+    summary = run(guarded("backup", _backup(out, data_dir, with_keys=not no_keys)))
     typer.echo(summary, err=out == _STREAM)
 
 
@@ -97,7 +97,7 @@ def daily_backups(
     With BACKUP_S3_BUCKET, a backup is also uploaded every 15 minutes if something changed.
     The shops' owners are alerted when a backup fails, or when this command no longer runs.
     """
-    run(_guarded("daily backup", _back_up_daily(folder, keep), after="No more backups are taken"))
+    run(guarded("daily backup", _back_up_daily(folder, keep), after="No more backups are taken"))
 
 
 def restore(
@@ -147,7 +147,7 @@ def restore(
             raise typer.BadParameter(
                 "--only media changes this installation, so it is no rehearsal"
             )
-        typer.echo(run(_guarded("restore", _restore_missing_media(name, data_dir))))
+        typer.echo(run(guarded("restore", _restore_missing_media(name, data_dir))))
         return
     if rehearsal and only == "sessions":
         typer.echo("A rehearsal gets no WhatsApp sessions: they would disconnect the live server.")
@@ -167,7 +167,7 @@ def restore(
         if file
         else _restore_from_bucket(name, only, load, replace=replace)
     )
-    typer.echo(run(_guarded("restore", work)), nl=only != "settings")
+    typer.echo(run(guarded("restore", work)), nl=only != "settings")
 
 
 def recovery_key(
@@ -212,9 +212,8 @@ async def _back_up_daily(folder: Path, keep: int | None) -> None:
 
 
 async def _restore_file(file: Path, load: _Load) -> str:
-    with _open_input(file) as opened:
-        name = "The input" if file == _STREAM else str(file)
-        return await load(ArchiveReader(opened, name, Progress()))
+    with open_archive(file) as archive:
+        return await load(archive)
 
 
 async def _restore_from_bucket(
@@ -256,26 +255,23 @@ async def _restore(
     access += await uploaded_access(own_keys.recovery_key)
 
     progress = Progress()
-    variables, env_file = environment_keys()
-    # The sources of keys are tried in the order in which the platform reads them when it starts.
     if owner_url := installation.external_owner_url(named_dir):
         if keys is not None:
             raise CommandFailed("--keys is for a new data directory: set MASTER_KEY instead")
         own_dir = installation.external_data_dir(named_dir)
-        has_keys = own_dir is not None and own_dir.credentials.exists()
-        stored = [Keys.read(own_dir.credentials)] if own_dir and has_keys else []
         restored = await restore_external(
             archive,
             progress,
             owner_url=owner_url,
             media=installation.external_media(own_dir),
-            keys=[variables, *stored, env_file],
+            keys=installation.key_sources(own_dir),
             without_secrets=without_secrets,
             rehearsal=rehearsal,
             access=access,
         )
         return describe_restore(restored, archive.manifest, None)
     data_dir = data_dir_at(named_dir)
+    variables, env_file = environment_keys()
     sources = [variables, own_keys, env_file]
     restored = await restore_embedded(
         archive,
@@ -289,7 +285,7 @@ async def _restore(
     return describe_restore(restored, archive.manifest, data_dir)
 
 
-async def _guarded[T](
+async def guarded[T](
     verb: str, work: Coroutine[Any, Any, T], *, after: str = "Nothing was changed"
 ) -> T:
     """Clean up on SIGTERM as on Ctrl-C, and name what the database refused."""
@@ -307,13 +303,13 @@ def _reject_media_folder(out: Path, media: Path | None) -> None:
 
 
 @contextmanager
-def _open_input(file: Path) -> Iterator[IO[bytes]]:
+def open_archive(file: Path) -> Iterator[ArchiveReader]:
     if file == _STREAM:
         with TemporaryFile() as copy:  # it is read twice, and a pipe cannot be
             shutil.copyfileobj(sys.stdin.buffer, copy)
-            yield copy
+            yield ArchiveReader(copy, "The input", Progress())
     elif file.is_file():
         with file.open("rb") as opened:
-            yield opened
+            yield ArchiveReader(opened, str(file), Progress())
     else:
         raise CommandFailed(f"There is no file {file}")

@@ -6,7 +6,6 @@ from datetime import timedelta
 
 import asyncpg
 import httpx2
-from alembic.script import ScriptDirectory
 from pydantic import SecretStr
 from sqlalchemy.exc import ArgumentError
 lazy import aio_pika
@@ -21,7 +20,7 @@ from shared.config.settings import DatabaseSettings, HttpSettings, WahaSettings
 from shared.kernel.errors import DomainError
 from shared.persistence.connect import UnusableDatabaseUrl, connect
 from shared.persistence.database import UnsafeRole, open_database
-from shared.persistence.migrate import alembic_config
+from shared.persistence.revision import NEWEST
 from shared.persistence.roles import RUNTIME, SYSTEM_ROLES
 from shared.security.crypto import WeakKey, read_secret_key
 from shared.security.outbound import open_client
@@ -64,7 +63,6 @@ async def check_schema(migration_url: str | None) -> Finding:
     """Compare the database's revision with the newest that this code knows."""
     if migration_url is None:
         return note("Schema", "DATABASE_MIGRATION_URL is not set, so its revision is not known")
-    newest = ScriptDirectory.from_config(alembic_config()).get_current_head()
     try:
         present = await _fetch_value(migration_url, "SELECT version_num FROM alembic_version")
     except asyncpg.UndefinedTableError:
@@ -73,11 +71,11 @@ async def check_schema(migration_url: str | None) -> Finding:
         return failed("Schema", f"DATABASE_MIGRATION_URL does not connect. {error}")
     except _CONNECT_ERRORS as error:
         return failed("Schema", f"DATABASE_MIGRATION_URL does not connect ({root_cause(error)})")
-    if present != newest:
+    if present != NEWEST:
         return failed(
-            "Schema", f"is at {present or 'nothing'}, not at {newest}: run ai-platform migrate"
+            "Schema", f"is at {present or 'nothing'}, not at {NEWEST}: run ai-platform migrate"
         )
-    return ok("Schema", f"is at {newest}, the newest")
+    return ok("Schema", f"is at {NEWEST}, the newest")
 
 
 async def check_redis(url: str | None) -> Finding:

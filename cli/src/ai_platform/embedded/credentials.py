@@ -87,7 +87,7 @@ def load_or_generate(data_dir: DataDir) -> Credentials:
 
 
 def with_recovery_key(data_dir: DataDir, known: Credentials) -> Credentials:
-    """Add a recovery key if there is none. Version 0.3.0 cannot read the file after that."""
+    """Add a recovery key if there is none."""
     if known.recovery_key is None:
         known = replace(known, recovery_key=str(Identity.generate()))
         save(data_dir, known)
@@ -168,6 +168,4 @@ def _read[T](path: Path, kind: type[T]) -> T | None:
 
 
 def _write(path: Path, credentials: Credentials | DemoCredentials) -> None:
-    # unset fields are left out, because an earlier release rejects unknown ones
-    fields = {name: value for name, value in asdict(credentials).items() if value is not None}
-    write_private(path, json.dumps(fields, indent=2) + "\n")
+    write_private(path, json.dumps(asdict(credentials), indent=2) + "\n")

@@ -51,7 +51,7 @@ async def store_restored(
     connection: AsyncConnection, *, saved_at: datetime, is_rehearsal: bool
 ) -> None:
     """Replace the state that the backup had. Run it in the restore's transaction."""
-    _, backed_up = await _read(connection)
+    _, backed_up = await read(connection)
     await store(
         connection,
         state=InstallationState.REHEARSAL if is_rehearsal else InstallationState.LIVE,
@@ -90,7 +90,7 @@ async def check_generation(
         CommandFailed: the bucket cannot be read.
         TimeoutError: the check ``is_timed``, and the bucket took over `BUCKET_TIMEOUT`.
     """
-    state, own = await _read(connection)
+    state, own = await read(connection)
     if state is not InstallationState.LIVE:
         return state
 
@@ -129,11 +129,12 @@ def require_live_state(state: InstallationState) -> None:
 
 
 async def stored_state(connection: AsyncConnection) -> InstallationState:
-    state, _ = await _read(connection)
+    state, _ = await read(connection)
     return state
 
 
-async def _read(connection: AsyncConnection) -> tuple[InstallationState, int]:
+async def read(connection: AsyncConnection) -> tuple[InstallationState, int]:
+    """Return the stored state and generation."""
     query = select(*installation.c["state", "generation"])
     row = None
     if await has_table(connection, installation):

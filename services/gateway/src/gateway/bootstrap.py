@@ -77,6 +77,7 @@ async def build(
         open_embedder(settings.embeddings) as embedder,
         aclosing(HttpCallbackSender(settings.security.outbound_allow_hosts)) as push,
     ):
+        await database.require_own_schema()
         resources = Resources(
             settings=settings,
             stopping=stopping,

@@ -185,7 +185,7 @@ async def test_a_backup_leaves_the_features_out_and_the_sweep_rebuilds_them(
 
     restored = await postgres.database(migrated=False)
     async with open_empty_database(restored.owner_url) as loader:
-        await loader.load(ArchiveReader(file, "backup", progress), progress)
+        await loader.load_and_migrate(ArchiveReader(file, "backup", progress), progress)
     assert await restored.fetch("TABLE image_features") == []
     async with (
         open_database(restored.settings) as database,

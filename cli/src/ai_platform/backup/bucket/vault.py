@@ -38,7 +38,7 @@ class Damaged(CommandFailed):
 
 
 class Index(BaseModel):
-    """The contents of one backup. Older releases read it too, so fields are only added."""
+    """The contents of one backup."""
 
     shops: set[str]
     checksums: dict[str, str] = {}

@@ -41,7 +41,7 @@ _DOCKER_RUN: Final = (
     " -e WAHA_GOWS_DEVICE_REQUIRE_FULL_SYNC=false"
     " -e WAHA_GOWS_DEVICE_HISTORY_SYNC_FULL_SYNC_DAYS_LIMIT=7"
     " -e WAHA_GOWS_DEVICE_HISTORY_SYNC_RECENT_SYNC_DAYS_LIMIT=7"
-    " -e WAHA_API_KEY={key} -e WHATSAPP_DEFAULT_ENGINE=GOWS devlikeapro/waha:gows-2026.10.1"
+    " -e WAHA_API_KEY={key} -e WHATSAPP_DEFAULT_ENGINE=GOWS devlikeapro/waha:gows-2026.12.1"
 )
 _INSTALL: Final = (
     f"KEY=$(openssl rand -hex 24) && {_DOCKER_RUN.format(key='$KEY')} && printf"
