@@ -92,7 +92,7 @@ undo_upgrade() {
     rm -f backups/*.zip.part
     case $saved in
     "" | "backups/before-upgrade-$schema-"*) ;;
-    *) step "Restoring $saved" && go_back "$saved" --never-ran || return 1 ;;
+    *) step "Restoring $saved" && go_back "$saved" --never-ran && schema=$(stored_schema) || return 1 ;;
     esac
     open_database || return 1
     if [ -z "$(release "$DEPLOYED")" ] || ! fits_schema "$DEPLOYED"; then

@@ -14,8 +14,8 @@ from shared.persistence.roles import RUNTIME
 
 NEWEST: Final = max(Path(__file__).parent.glob("migrations/versions/[0-9]*.py")).name[:4]
 _IS_READABLE: Final = text("SELECT has_table_privilege(to_regclass('alembic_version'), 'SELECT')")
-_HAS_SERVICES: Final = text(
-    "SELECT FROM pg_stat_activity WHERE datname = current_database() AND usename = :role"
+_CONNECTED: Final = text(
+    "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND usename = :role"
 ).bindparams(role=RUNTIME)
 _STOP_SECONDS: Final = 5
 """For the connections of services that have just stopped."""
@@ -51,7 +51,7 @@ async def require_own_schema(connection: AsyncConnection) -> None:
 async def require_stopped_services(connection: AsyncConnection) -> None:
     """Raise `SchemaConflict` while a service is connected: it would misread another schema."""
     for _ in range(_STOP_SECONDS * 4):
-        if (await connection.execute(_HAS_SERVICES)).first() is None:
+        if not await connection.scalar(_CONNECTED):
             return
         await asyncio.sleep(0.25)
         await connection.execute(text("SELECT pg_stat_clear_snapshot()"))

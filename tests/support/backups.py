@@ -9,10 +9,30 @@ import pytest
 import pytest_asyncio
 
 from ai_platform.audit.audit import RULES
+from shared.persistence.connect import connect
 from tests.support.servers.hosted_postgres import hosted_postgres
 from tests.support.servers.postgres import installed_bin_dir
 from tests.support.servers.up import ai_platform
 from tests.upgrade.release import KEYS, install, open_servers
+
+SCHEMA = """
+    SELECT array_agg(line ORDER BY line) FROM (
+        SELECT concat(conrelid::regclass, conname, pg_get_constraintdef(oid)) FROM pg_constraint
+        WHERE connamespace = 'public'::regnamespace
+        UNION ALL SELECT concat(tgname, tgenabled) FROM pg_trigger WHERE NOT tgisinternal
+        UNION ALL SELECT concat(relname, relrowsecurity, relforcerowsecurity, relacl) FROM pg_class
+        WHERE relnamespace = 'public'::regnamespace
+    ) AS schema (line)
+    """
+"""What a restore must rebuild beside the rows."""
+
+
+async def value(url, query):
+    connection = await connect(url)
+    try:
+        return await connection.fetchval(query)
+    finally:
+        await connection.close()
 
 
 def run(*arguments, env=None):

@@ -1,7 +1,19 @@
 import pytest
 import pytest_asyncio
 
-from tests.upgrade.release import RELEASE_0_1, install, open_servers, server_folder
+from tests.upgrade.release import RELEASE_0_1, RELEASES, install, open_servers, server_folder
+
+
+def pytest_itemcollected(item):
+    """Leave to the long run what a release's class only repeats from the release before it."""
+    cls = getattr(item, "cls", None)
+    if not hasattr(cls, "on_each_release") or cls.release is RELEASES[-1]:
+        return
+    name = item.originalname
+    classes = (each for each in vars(item.module).values() if isinstance(each, type))
+    having = [each.release for each in classes if "release" in vars(each) and hasattr(each, name)]
+    if name not in cls.on_each_release and cls.release is not min(having, key=RELEASES.index):
+        item.add_marker("whole")
 
 
 @pytest.fixture

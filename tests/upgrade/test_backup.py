@@ -5,22 +5,23 @@ import os
 import subprocess
 import time
 import zipfile
+from io import BytesIO
 from pathlib import Path
 
 import pytest
 from sqlalchemy.engine import make_url
 
-from ai_platform.backup.archive import write_archive
+from ai_platform.backup.archive import ArchiveReader, write_archive
 from ai_platform.backup.automatic import AutomaticBackups
+from ai_platform.backup.progress import Progress
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.errors import CommandFailed
-from shared.persistence.connect import connect
 from shared.persistence.migrate import known_revisions
 from shared.security.crypto import new_secret_key
+from tests.support.backups import SCHEMA, refusal, run, value, violations_without_services
 from tests.support.backups import backup as backup
 from tests.support.backups import hosted as hosted
 from tests.support.backups import new_database as new_database
-from tests.support.backups import refusal, run, violations_without_services
 from tests.support.servers.up import COMMAND, clean_environment
 from tests.upgrade.release import FACTS, FILES, KEYS, read_rows
 
@@ -29,15 +30,6 @@ SETTLED = {
     *("tenants", "order_numbers", "ticket_numbers", "installation"),
 }
 """Tables that each restore writes to."""
-SCHEMA = """
-    SELECT array_agg(line ORDER BY line) FROM (
-        SELECT concat(conrelid::regclass, conname, pg_get_constraintdef(oid)) FROM pg_constraint
-        WHERE connamespace = 'public'::regnamespace
-        UNION ALL SELECT concat(tgname, tgenabled) FROM pg_trigger WHERE NOT tgisinternal
-        UNION ALL SELECT concat(relname, relrowsecurity, relforcerowsecurity, relacl) FROM pg_class
-        WHERE relnamespace = 'public'::regnamespace
-    ) AS schema (line)
-    """
 
 
 def changed(backup, to, change):
@@ -49,14 +41,6 @@ def changed(backup, to, change):
         for name, content in members.items():
             archive.write(name, content)
     return to
-
-
-async def value(url, query):
-    connection = await connect(url)
-    try:
-        return await connection.fetchval(query)
-    finally:
-        await connection.close()
 
 
 def test_the_file_is_private_and_holds_the_keys_only_if_it_says_so(backup):
@@ -139,20 +123,16 @@ async def test_a_role_that_sees_only_some_rows_takes_no_backup(new_database, tmp
     assert not list(out.iterdir())
 
 
-@pytest.mark.parametrize(
-    "damage",
-    [
-        lambda data: b"",
-        lambda data: b"PGDMP" + data,
-        lambda data: data[: len(data) // 2],
-        lambda data: data[:-1],
-        lambda data: data + b"\n",
-        lambda data: data[:10] + bytes([data[10] ^ 1]) + data[11:],  # a date, which no CRC covers
-        lambda data: data[:9000] + bytes([data[9000] ^ 1]) + data[9001:],
-    ],
-)
-def test_a_damaged_file_is_refused(backup, folder, damage):
-    (folder / "damaged").write_bytes(damage(backup.read_bytes()))
+def test_a_damaged_file_is_refused(backup, folder):
+    data = backup.read_bytes()
+    damaged = [b"", b"PGDMP" + data, data[: len(data) // 2], data[:-1], data + b"\n"]
+    # the first is in a date, which no CRC covers
+    damaged += [data[:at] + bytes([data[at] ^ 1]) + data[at + 1 :] for at in (10, 9000)]
+    for content in damaged:
+        with pytest.raises(CommandFailed, match="is damaged"):
+            ArchiveReader(BytesIO(content), "The input", Progress())
+
+    (folder / "damaged").write_bytes(damaged[-1])
     assert "is damaged" in refusal("restore", folder / "damaged", "--data-dir", folder / "new")
     assert not (folder / "new").exists()
 

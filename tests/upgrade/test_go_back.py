@@ -8,9 +8,8 @@ from ai_platform.embedded.postgres import SUPERUSER
 from shared.persistence.connect import connect
 from shared.persistence.migrate import migrate
 from shared.persistence.roles import OWNER
-from tests.support.backups import refusal, run
+from tests.support.backups import SCHEMA, refusal, run, value
 from tests.upgrade.release import RELEASES, read_rows
-from tests.upgrade.test_backup import SCHEMA, value
 
 SINCE = """
     INSERT INTO customers (tenant_id, id, name, created_at)

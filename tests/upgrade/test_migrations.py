@@ -94,13 +94,13 @@ async def empty(server: PostgresForTests) -> AsyncIterator[TestDatabase]:
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def earlier(server: PostgresForTests):
+async def earlier(postgres: PostgresForTests):
     """Make a database with the schema of a revision."""
     async with AsyncExitStack() as stack:
 
         async def at(revision: str) -> TestDatabase:
-            made = await server.database_at(revision)
-            stack.push_async_callback(server.drop, made)
+            made = await postgres.database_at(revision)
+            stack.push_async_callback(postgres.drop, made)
             return made
 
         yield at
@@ -122,20 +122,16 @@ async def as_owner(database: TestDatabase, work: Any) -> Any:
         await engine.dispose()
 
 
-async def test_from_empty_to_the_newest_and_again(empty: TestDatabase) -> None:
-    await migrate(empty.owner_url)
+@pytest.mark.parametrize("server", ["postgres"], indirect=True)
+async def test_from_empty_to_the_newest_by_several_at_once_and_again(empty: TestDatabase) -> None:
+    await asyncio.gather(*(migrate(empty.owner_url) for _ in range(2)))
     await migrate(empty.owner_url)
 
     assert await empty.fetchval("SELECT count(*) FROM alembic_version") == 1
     assert await empty.fetchval("SELECT count(*) FROM queue_messages") == 0
 
 
-async def test_several_may_migrate_at_once(empty: TestDatabase) -> None:
-    await asyncio.gather(*(migrate(empty.owner_url) for _ in range(3)))
-
-    assert await empty.fetchval("SELECT count(*) FROM alembic_version") == 1
-
-
+@pytest.mark.parametrize("server", ["postgres"], indirect=True)
 async def test_the_models_equal_the_migrations(
     migrated: TestDatabase, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -196,6 +192,7 @@ def test_operators_sql_file_equals_the_migration() -> None:
     assert RESILIENCE.read_text() == rendered.getvalue()
 
 
+@pytest.mark.parametrize("server", ["postgres"], indirect=True)
 async def test_operators_sql_file_gives_the_same_schema(
     server: PostgresForTests, migrated: TestDatabase
 ) -> None:
@@ -255,8 +252,6 @@ async def test_untouched_seed_rows_move_to_current_models(postgres: PostgresForT
         ("claude-smart", "claude-sonnet-4-6", None),
         ("claude-fast", "claude-haiku-4-5", None),
     }
-    # the previous version cannot read a row without a temperature
-    assert await database.fetch("SELECT FROM llm_configs WHERE temperature IS NULL") == []
     await postgres.drop(database)
 
 

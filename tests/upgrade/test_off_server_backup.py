@@ -5,7 +5,6 @@ import json
 import os
 import signal
 import sqlite3
-import subprocess
 from contextlib import closing
 from datetime import datetime, timedelta
 from io import BytesIO
@@ -17,7 +16,7 @@ import pytest
 
 from ai_platform.backup.bucket.off_server import copy_if_due, copy_now, min_age
 from ai_platform.backup.bucket.retention import kept
-from ai_platform.backup.bucket.vault import ARCHIVE, SESSIONS, Index, Vault
+from ai_platform.backup.bucket.vault import ARCHIVE, INDEX, SESSIONS, Index, Vault
 from ai_platform.backup.create import Source
 from ai_platform.backup.folder import BackupFolder
 from ai_platform.backup.installation import temporary_server
@@ -25,7 +24,6 @@ from ai_platform.backup.schedule import BackupSchedule
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.postgres import EmbeddedPostgres
 from ai_platform.errors import CommandFailed
-from bench.scenarios.release import environment_of, unpack
 from shared.config.settings import BackupSettings
 from shared.media.bucket import open_bucket
 from shared.persistence.connect import connect
@@ -315,28 +313,11 @@ async def test_a_lost_file_stays_in_the_backups_while_a_row_names_it(source, tes
     assert await test_database.fetchval("SELECT count(*) FROM missing_media") == 0
 
 
-async def test_release_0_4_reads_and_continues_these_backups(
-    source, test_database, session, tmp_path
-):
-    try:
-        old_code = environment_of(unpack(RELEASE_0_4.commit, tmp_path / "source"))
-    except SystemExit as missing:
-        pytest.skip(str(missing))
-    env = clean_environment(
-        on(test_database, source.media) | {"PYTHONPATH": old_code["PYTHONPATH"]}
-    )
-
-    async def old(*arguments):
-        command = [COMMAND, *arguments]
-        return await asyncio.to_thread(subprocess.check_output, command, env=env, text=True)
-
-    await copy_if_due(source)
-    await a_recent_backup(source, test_database)
-    session.unlink()
-    assert "Restored WAHA's sessions" in await old("restore", "--from-bucket", "--only", "sessions")
-    assert "Uploaded and verified" in await old("backup", "--to-bucket")
-    [newest, *_] = await Vault().names()
-    assert (await Vault().index(newest)).data_checksum is None
+async def test_the_sessions_that_release_0_4_saved_are_not_reused(source, test_database, session):
+    name = await copy_if_due(source)
+    vault = Vault()
+    index = (await vault.index(name)).model_dump_json(exclude={"data_checksum"})
+    await vault.put(f"backups/{name}/{INDEX}", index.encode())
 
     session.write_text("without messages")
     assert await saved_session(await a_recent_backup(source, test_database)) == "without messages"

@@ -32,6 +32,7 @@ from tests.upgrade.books import (
     read_orders_and_balances,
     read_stall,
 )
+from tests.upgrade.figures import check_the_figures
 from tests.upgrade.kept_rows import changed_rows
 from tests.upgrade.make_fixture import PICTURE
 from tests.upgrade.make_fixture_0_4 import FOR_STAFF, OPEN_CHATS
@@ -77,6 +78,7 @@ async def test_the_migrations_keep_every_row_and_column(release, old_data_dir):
             wrongly_derived = await audit_database(connection, rules=DERIVED_RULE)
         finally:
             await connection.close()
+        await check_the_figures(release, postgres, before)
     assert wrongly_derived == []
     assert before["alembic_version"] == [{"version_num": release.schema}]
     assert sum(map(len, before.values())) > 200
@@ -119,8 +121,20 @@ async def upgraded(request):
 
 
 class TestRelease01:
-    """Each release holds what the one before it did, so its class inherits these tests."""
+    """Each release holds what the one before it did, so its class inherits these tests.
 
+    CI runs a test on the first and the last release that has it, and on each if it is named here,
+    because the releases stored that work differently. The long run repeats all: see conftest.py.
+    """
+
+    on_each_release = (
+        "test_up_opens_it_and_finishes_the_waiting_work",
+        "test_orders_keep_their_totals_and_amounts_due",
+        "test_a_yes_confirms_the_open_recap",
+        "test_a_recap_in_the_journal_is_sent_and_can_be_confirmed",
+        "test_each_stored_reply_can_still_be_explained",
+        "test_accounts_keep_their_balances",
+    )
     release = RELEASE_0_1
 
     async def test_up_opens_it_and_finishes_the_waiting_work(self, upgraded):

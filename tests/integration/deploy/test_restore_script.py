@@ -35,12 +35,11 @@ def test_the_key_and_the_bucket_bring_everything_back(server, is_in_file):
     assert not any(ACCESS["RECOVERY_KEY"] in call for call in server.calls)
 
 
-def test_it_refuses_to_overwrite_a_database(server):
-    assert server.deploy()
-    before = server.env_file.read_bytes()
-    assert not server.make("restore", **LIVE, **BUCKET, **ACCESS)
-    assert "already has a database, with 1 shop" in server.said
-    assert (server.called("restore"), server.env_file.read_bytes()) == (False, before)
+def test_it_refuses_to_overwrite_a_database(live):
+    before = live.env_file.read_bytes()
+    assert not live.make("restore", **LIVE, **BUCKET, **ACCESS)
+    assert "already has a database, with 1 shop" in live.said
+    assert (live.called("restore"), live.env_file.read_bytes()) == (False, before)
 
 
 def test_it_names_what_it_needs(server):
@@ -81,12 +80,11 @@ def test_a_mistyped_key_is_asked_for_again(server):
     assert "AGE-MISTYPED" not in server.said
 
 
-def test_the_key_of_a_mistaken_deploy_is_not_taken_unasked(server):
-    assert server.deploy()
+def test_the_key_of_a_mistaken_deploy_is_not_taken_unasked(live):
     answers = [*bucket_answers("toko", "a/b+c="), ("Recovery key", ACCESS["RECOVERY_KEY"])]
-    assert server.answer("restore", answers=answers, **BUCKET), server.said
-    assert "that key is a new one" in server.said
-    assert server.settings().items() >= ACCESS.items()
+    assert live.answer("restore", answers=answers, **BUCKET), live.said
+    assert "that key is a new one" in live.said
+    assert live.settings().items() >= ACCESS.items()
 
 
 def test_a_rehearsal_has_its_own_domain_and_no_sessions(server):

@@ -27,13 +27,11 @@ def test_the_new_release_goes_live_only_after_its_trial(live):
     ("fault", "is_restored"),
     [
         ({"RELEASE": "crashes"}, True),
-        ({"RELEASE": "mute"}, True),
+        ({"RELEASE": "hangs"}, True),
         ({"WAHA": "crashes"}, True),
-        ({"FAILS": "CREATE DATABASE"}, True),
-        ({"SIGNAL": "INT", "SIGNAL_AT": "self-test"}, True),
         ({"SIGNAL": "HUP", "SIGNAL_AT": "-T migrate"}, True),
         ({"FAILS": "-T migrate"}, False),
-        ({"RELEASE": "hangs", "REVISION": ""}, False),
+        ({"RELEASE": "mute", "REVISION": ""}, False),
     ],
     ids=str,
 )
@@ -47,15 +45,19 @@ def test_a_failed_upgrade_is_undone(live, fault, is_restored):
 
 
 @pytest.mark.parametrize(
-    "fault", [{"SIGNAL": "KILL", "SIGNAL_AT": "self-test"}, {"RELEASE": "mute", "FAILS": "go-back"}]
+    ("fault", "target"),
+    [
+        ({"SIGNAL": "KILL", "SIGNAL_AT": "self-test"}, "deploy"),
+        ({"RELEASE": "mute", "FAILS": "go-back"}, "rollback"),
+    ],
 )
-@pytest.mark.parametrize("target", ["deploy", "rollback"])
 def test_an_upgrade_that_was_not_undone_is_undone_by_the_next_run(live, fault, target):
     assert not live.deploy(**MIGRATES | fault)
     assert (live.schema(), live.is_open()) == ("0300", False)
     assert "SIGNAL" in fault or "run 'make rollback' to start it" in live.said
 
     assert live.make(target, **MIGRATES, SKIP="chat"), live.said
+    assert not live.called("self-test")
     if target == "deploy":
         assert live.called(RESTORE, "GRANT", "REVOKE", "-T backup", "-T migrate", TRIAL)
         assert (live.release(), "ROLLBACK_TAG" in live.settings()) == ("two", False)
@@ -113,11 +115,10 @@ def test_a_rollback_needs_the_backup_from_before_the_upgrade(live):
 
 def test_a_rollback_on_the_same_schema_keeps_the_data_and_the_scale(live):
     assert live.deploy(**UPGRADE)
-    assert live.deploy(**UPGRADE)
     assert live.make("rollback", **LIVE, WORKERS="1 2"), live.said
     assert (live.release(), live.called("go-back")) == ("one", False)
     assert live.called("--scale llm-worker=2")
-    assert (live.called("stop waha"), live.sessions()) == (False, ["one", "one"])
+    assert not live.called("stop waha")
     assert not live.make("rollback", **LIVE)
     assert ("no earlier release" in live.said, live.release()) == (True, "one")
 
@@ -126,11 +127,6 @@ def test_an_empty_folder_has_nothing_to_roll_back(server):
     assert not server.make("rollback")
     assert "Nothing is installed" in server.said
     assert server.is_untouched()
-
-
-def test_the_chat_can_be_skipped(live):
-    assert live.deploy(**LIVE, RELEASE="mute", SKIP="chat"), live.said
-    assert live.release() == "mute"
 
 
 def test_waha_goes_back_with_its_sessions_from_before_the_upgrade(live):

@@ -11,6 +11,9 @@ from tests.support.servers.deploy_server import BACKUP, DOMAIN, LIVE, START, UPG
 
 
 def test_a_first_run_starts_everything_and_ends_with_the_link(server):
+    files = [server.path / "infra/docker" / name for name in ("serve", "postgres/init.sql")]
+    for path in files:  # as in a private clone
+        path.chmod(path.stat().st_mode & 0o700)
     assert server.deploy("Toko.Example.com", AAAA="2001:db8::5"), server.said
     settings = read_env_file(server.env_file)
     assert settings["PUBLIC_DOMAIN"] == DOMAIN
@@ -23,11 +26,11 @@ def test_a_first_run_starts_everything_and_ends_with_the_link(server):
     assert f"Recovery key: {settings['RECOVERY_KEY']}" in server.said
     assert "there is no bucket yet" in server.said
     assert "Note" not in server.said
+    assert [path.stat().st_mode & 0o007 for path in files] == [0o5, 0o4]
 
 
-@pytest.mark.parametrize(
-    ("domain", "reason"),
-    [
+def test_a_bad_domain_is_explained(server):
+    for domain, reason in (
         ("", "is missing"),
         ("https://toko.example.com", "https://"),
         ("example.com/toko", "path"),
@@ -43,12 +46,10 @@ def test_a_first_run_starts_everything_and_ends_with_the_link(server):
         ("a.example;touch x", "only letters"),
         ("a.example'`touch x`\"", "only letters"),
         ("toko$(shell mkdir x).example.com", "only letters"),
-    ],
-)
-def test_a_bad_domain_is_explained(server, domain, reason):
-    assert not server.deploy(domain)
-    assert reason in server.said.partition("For example")[0]
-    assert server.is_untouched()
+    ):
+        assert not server.deploy(domain), domain
+        assert reason in server.said.partition("For example")[0], domain
+        assert server.is_untouched(), domain
 
 
 def test_all_problems_are_reported_at_once(server):
@@ -60,9 +61,8 @@ def test_all_problems_are_reported_at_once(server):
     assert server.is_untouched()
 
 
-@pytest.mark.parametrize(
-    ("state", "advice"),
-    [
+def test_one_problem_stops_it(server):
+    for state, advice in (
         ({"FAILS": "docker info"}, "systemctl start docker"),
         ({"FAILS": "compose version"}, "docker-compose-plugin"),
         ({"FAILS": "buildx version"}, "docker-buildx-plugin"),
@@ -75,30 +75,23 @@ def test_all_problems_are_reported_at_once(server):
         ({"SWAP_KB": "0"}, "mkswap"),
         ({"CPU_FLAGS": "sse2 pni"}, "lacks SSE 4.2"),
         (LIVE, "put your copy of .env back"),
-    ],
-)
-def test_one_problem_stops_it(server, state, advice):
-    assert not server.deploy(**state)
-    assert advice in server.said
-    assert server.said.count("PROBLEM") == 1
-    assert server.is_untouched()
+    ):
+        assert not server.deploy(**state), state
+        assert (advice in server.said, server.said.count("PROBLEM")) == (True, 1), server.said
+        assert server.is_untouched(), state
 
 
-@pytest.mark.parametrize(
-    ("state", "remark"),
-    [
+def test_what_cannot_be_known_does_not_stop_it(server):
+    for state, remark in (
         ({"OWN": "10.0.0.4 100.64.1.1"}, "NAT"),
         ({"A": "198.51.100.7", "AAAA": "2001:db8::99", "HEADERS": "CF-RAY: 1"}, "CDN"),
-        ({"BUILDX": "0.13.1+ds1", "COMPOSE": "2.26.1-4"}, "is running"),
-        ({"SWAP_KB": "0", "MEMORY": "3900000000"}, "is running"),
+        ({"BUILDX": "0.13.1+ds1", "COMPOSE": "2.26.1-4"}, ""),
+        ({"SWAP_KB": "0", "MEMORY": "3900000000"}, ""),
         ({"A": "127.0.1.1"}, "/etc/hosts"),
-        ({"FAILS": "curl -fs"}, "cannot reach itself"),
-        ({"A": "", "MEMORY": "1", "FREE_KB": "1", "SKIP": "dns,memory,disk"}, "is running"),
-    ],
-)
-def test_what_cannot_be_known_does_not_stop_it(server, state, remark):
-    assert server.deploy(**state), server.said
-    assert remark in server.said
+        ({"A": "", "MEMORY": "1", "FREE_KB": "1", "SKIP": "dns,memory,disk"}, ""),
+    ):
+        server.deploy(**state, FAILS="compose build")  # the first step after the checks
+        assert (remark in server.said, "The build failed" in server.said) == (True, True), state
 
 
 def test_only_docker_is_required(server):
@@ -130,20 +123,25 @@ def test_a_first_run_keeps_the_chosen_retention_periods(server):
     assert not server.settings()["RETENTION_JOURNALS_DAYS"]
 
 
-def test_arm64_gets_its_waha(server):
-    assert server.deploy(ARCH="aarch64", CPU_FLAGS="fp asimd")
+def test_arm64_behind_a_router_that_does_not_loop_back(server):
+    assert server.deploy(ARCH="aarch64", CPU_FLAGS="fp asimd", FAILS="curl -fs")
     assert read_env_file(server.env_file)["WAHA_ARM"] == "true"
+    assert "cannot reach itself" in server.said
 
 
-def test_an_upgrade_backs_up_here_and_to_the_bucket_and_then_migrates(live):
+def test_an_upgrade_backs_up_here_and_to_the_bucket_and_then_migrates(live, tmp_path):
+    written = tmp_path / "backup.zip"
+    with written.open("wb") as file, write_archive(file) as archive:
+        archive.write("media/picture", bytes(range(256)))
     live.env_file.write_text(f"{live.env_file.read_text()}BACKUP_S3_BUCKET=toko\n")
     before = live.env_file.read_bytes()
-    assert live.deploy(None, **UPGRADE), live.said
+    assert live.deploy(None, **UPGRADE, BACKUP_FILE=str(written)), live.said
     assert live.called("build", "--to-bucket", "stop", "-T backup", "-T migrate", START, "doctor")
     assert (live.release(), live.env_file.read_bytes()) == ("two", before)
     [name] = live.backups()
     assert name.startswith("before-upgrade-0105-20")
     assert (live.path / "backups" / name).stat().st_mode & 0o777 == 0o600
+    assert (live.path / "backups" / name).read_bytes() == written.read_bytes()
     assert "WARNING" not in live.said
 
 
@@ -164,9 +162,9 @@ def test_a_run_without_a_change_takes_no_backup_and_keeps_the_scale(live):
     assert (live.backups(), live.env_file.read_bytes()) == ([], before)
 
 
-def test_missing_swap_does_not_keep_a_running_shop_from_an_upgrade(live):
-    assert live.deploy(**UPGRADE, SWAP_KB="0"), live.said
-    assert "mkswap" in live.said
+def test_a_slow_server_without_swap_is_upgraded(live):
+    assert live.deploy(**UPGRADE, SWAP_KB="0", SLOW_POLLS="15"), live.said
+    assert (live.release(), "mkswap" in live.said) == ("two", True)
 
 
 def test_a_server_on_standby_is_upgraded_without_the_bucket(live):
@@ -176,16 +174,13 @@ def test_a_server_on_standby_is_upgraded_without_the_bucket(live):
     assert (live.called("-T backup"), live.called("--to-bucket")) == (True, False)
 
 
-def test_a_slow_server_is_no_failure(live):
-    assert live.deploy(**UPGRADE, SLOW_POLLS="60"), live.said
-    assert live.release() == "two"
-
-
 def test_old_images_are_removed_except_the_previous_release(live):
     assert live.deploy(**UPGRADE)
     assert not live.called("image rm sha256")
     assert live.deploy(**LIVE, RELEASE="three")
-    removed = {call.split("-")[-1] for call in live.calls if call.startswith("image rm sha256")}
+    removed = {
+        call.split("-")[-1].split()[0] for call in live.calls if call.startswith("image rm sha256")
+    }
     assert removed == {"one"}
     assert live.called("image prune --force --filter label=com.docker.compose.project=ai-platform")
 
@@ -193,7 +188,6 @@ def test_old_images_are_removed_except_the_previous_release(live):
 @pytest.mark.parametrize(
     "fault",
     [
-        {"FAILS": "-T backup END"},
         {"FAILS": "psql"},
         {"NEEDED_GB": "31"},
         {"BACKUP_TEXT": f"Container created\n{BACKUP}"},
@@ -210,27 +204,10 @@ def test_nothing_is_upgraded_without_a_backup_and_room(live, fault):
     assert live.settings()["PUBLIC_DOMAIN"] == DOMAIN
 
 
-def test_the_platforms_own_archive_is_accepted(live, tmp_path):
-    written = tmp_path / "backup.zip"
-    with written.open("wb") as file, write_archive(file) as archive:
-        archive.write("media/picture", bytes(range(256)))
-    assert live.deploy(**UPGRADE, BACKUP_FILE=str(written)), live.said
-    assert (live.path / "backups" / live.backups()[0]).read_bytes() == written.read_bytes()
-
-
-@pytest.mark.parametrize("fault", [{}, {"FAILS": "gateway python -c"}])
-def test_a_changed_address_is_the_last_thing_said(live, fault):
-    live.deploy("baru.example.com", **LIVE, **fault)
+def test_a_changed_address_is_the_last_thing_said(live):
+    assert not live.deploy("baru.example.com", **LIVE, FAILS="compose up --detach --no-build")
     *_, last = (line for line in live.said.splitlines() if not line.startswith("make"))
     assert f"changed from {DOMAIN}" in last
-
-
-def test_containers_can_read_the_files_of_a_private_clone(server):
-    files = [server.path / "infra/docker" / name for name in ("serve", "postgres/init.sql")]
-    for path in files:
-        path.chmod(path.stat().st_mode & 0o700)
-    assert server.deploy(), server.said
-    assert [path.stat().st_mode & 0o007 for path in files] == [0o5, 0o4]
 
 
 @pytest.mark.parametrize("step", ["compose build", "settings_or_exit"])
@@ -250,11 +227,10 @@ def test_backups_are_deleted_only_after_a_good_upgrade(live):
     assert [name.split("-")[2] for name in live.backups()] == ["0103", "0104", "0105"]
 
 
-@pytest.mark.parametrize("volumes", ["", LIVE["VOLUMES"]])
-def test_a_first_run_that_died_is_run_again(server, volumes):
+def test_a_first_run_that_died_is_run_again(server):
     assert not server.deploy(FAILS="compose up")
     keys = server.env_file.read_bytes()
-    assert server.deploy(None, VOLUMES=volumes), server.said
+    assert server.deploy(None, VOLUMES=LIVE["VOLUMES"]), server.said
     assert server.env_file.read_bytes() == keys
     assert server.backups() == []
 

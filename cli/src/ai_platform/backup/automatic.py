@@ -16,7 +16,7 @@ from ai_platform.errors import CommandFailed
 from ai_platform.standby.replacement import ReplacementWatch
 from shared.config.settings import BackupSettings
 from shared.persistence.connect import connect
-from shared.persistence.migrate import known_revisions
+from shared.persistence.revision import NEWEST
 
 BEFORE_MIGRATION: Final = "before-migration"
 _KEEP_BEFORE_MIGRATION: Final = 3
@@ -84,6 +84,6 @@ class AutomaticBackups:
     async def _is_migration_pending(self) -> bool:
         connection = await connect(self.owner_url)
         try:
-            return await stored_revision(connection) in known_revisions()[:-1]
+            return (await stored_revision(connection) or NEWEST) < NEWEST
         finally:
             await connection.close()

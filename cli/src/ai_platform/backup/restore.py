@@ -22,7 +22,7 @@ from ai_platform.embedded.prepare import create_empty_database
 from ai_platform.errors import CommandFailed
 from ai_platform.standby.generations import store_restored
 from shared.kernel.demo import DEMO_SLUGS
-from shared.persistence.migrate import known_revisions
+from shared.persistence.revision import NEWEST
 from shared.security.crypto import new_secret_key
 
 
@@ -178,7 +178,7 @@ async def _restore(
 
 def _require_known_schema(archive: ArchiveReader) -> None:
     manifest = archive.manifest
-    if manifest.revision not in known_revisions():
+    if manifest.revision > NEWEST:
         raise CommandFailed(
             f"The backup is of a newer AI Platform ({manifest.platform_version}, schema "
             f"{manifest.revision}): upgrade this one first. Nothing was changed"
