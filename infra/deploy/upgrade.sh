@@ -87,9 +87,9 @@ end_trial() {
 # Return to the data and the release from before an upgrade that failed or was interrupted.
 undo_upgrade() {
     step "Returning to the previous release"
+    rm -f backups/*.zip.part # first, in case it has filled the disk
     stop_commands && stop_services && (start_database) && end_trial &&
         saved=$(unfinished_upgrade) && schema=$(stored_schema) || return 1
-    rm -f backups/*.zip.part
     case $saved in
     "" | "backups/before-upgrade-$schema-"*) ;;
     *) step "Restoring $saved" && go_back "$saved" --never-ran && schema=$(stored_schema) || return 1 ;;

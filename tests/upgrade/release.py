@@ -53,9 +53,8 @@ from tests.upgrade.make_fixture import PICTURE
 class Release:
     """What a release left in its data directory, and the keys and names that go with it."""
 
-    def __init__(self, version: str, *, commit: str, schema: str) -> None:
+    def __init__(self, version: str, *, schema: str) -> None:
         self.version = version
-        self.commit = commit
         self.schema = schema
         self.name = "release_{}_{}".format(*version.split("."))
         self.folder = Path(__file__).parent / self.name
@@ -74,14 +73,14 @@ class Release:
             (data_dir / name).write_bytes(content)
 
 
-RELEASE_0_1 = Release("0.1.0", commit="e01e2490", schema="0033")
-RELEASE_0_2 = Release("0.2.0", commit="90c79c36", schema="0074")
-RELEASE_0_3 = Release("0.3.0", commit="7f0af138", schema="0109")
-RELEASE_0_4 = Release("0.4.0", commit="abef6fd1", schema="0133")
-RELEASE_0_5 = Release("0.5.0", commit="9fb715cf", schema="0154")
-RELEASE_0_6 = Release("0.6.0", commit="b5473b54", schema="0181")
-RELEASE_0_7 = Release("0.7.0", commit="48c974a9", schema="0194")
-RELEASE_0_8 = Release("0.8.0", commit="b623c849", schema="0209")
+RELEASE_0_1 = Release("0.1.0", schema="0033")
+RELEASE_0_2 = Release("0.2.0", schema="0074")
+RELEASE_0_3 = Release("0.3.0", schema="0109")
+RELEASE_0_4 = Release("0.4.0", schema="0133")
+RELEASE_0_5 = Release("0.5.0", schema="0154")
+RELEASE_0_6 = Release("0.6.0", schema="0181")
+RELEASE_0_7 = Release("0.7.0", schema="0194")
+RELEASE_0_8 = Release("0.8.0", schema="0209")
 RELEASES = (
     RELEASE_0_1,
     RELEASE_0_2,

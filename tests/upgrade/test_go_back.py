@@ -1,5 +1,7 @@
 """``ai-platform go-back`` on the data of the last release, after today's migrations."""
 
+import json
+
 import pytest
 
 from ai_platform.backup.installation import temporary_server
@@ -39,10 +41,12 @@ async def test_an_upgrade_is_undone_exactly_and_a_later_rollback_repeats_nothing
     backup = folder / "before.zip"
     async with temporary_server(DataDir(old_data_dir)) as postgres:
         url = postgres.url(OWNER, "ai_platform")
-        env = {"DATABASE_URL": url, "DATABASE_MIGRATION_URL": url}
-        go_back = ("go-back", backup, "--data-dir", old_data_dir)
+        env = {"DATABASE_MIGRATION_URL": url, "MEDIA_DIR": str(old_data_dir / "media")}
+        env |= {"MASTER_KEY": json.loads(release.files["credentials.json"])["master_key"]}
+        env |= {"XDG_DATA_HOME": str(folder)}
+        go_back = ("go-back", backup)
         await execute(url, "CREATE TABLE own_notes (text text)")
-        assert run("backup", "--out", backup, "--data-dir", old_data_dir, env=env).returncode == 0
+        assert run("backup", "--out", backup, env=env).returncode == 0
         before, schema = await read_rows(url), await value(url, SCHEMA)
         await migrate(url)
 

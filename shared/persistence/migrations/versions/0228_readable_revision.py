@@ -2,8 +2,8 @@
 
 from alembic import op
 
-revision = "0224"
-down_revision = "0223"
+revision = "0228"
+down_revision = "0227"
 
 
 def upgrade() -> None:
