@@ -10,7 +10,7 @@ from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from tests.support.gateway.app import is_problem
 from tests.support.gateway.console import agent as agent
-from tests.support.gateway.console import agree, text_of
+from tests.support.gateway.console import agree, is_question, text_of
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.corrections import audit_books
 from tests.support.gateway.returns import idr
@@ -221,9 +221,9 @@ async def test_an_unlikely_cost_of_a_variant_is_asked_about(http, shirts, owner)
     cases = [("60", "only Rp60."), ("20.000", "It was Rp60.000."), ("130.000", "It was Rp60.000.")]
     for cost, sentence in cases:
         form = {"name": "M", "active": "true", "counted": "true", "cost": cost}
-        question, _ = await agree(http, f"/console{path_of(shirts)}", form, owner)
+        asked = await http.post(f"/console{path_of(shirts)}", data=form, headers=owner)
 
-        assert sentence in question, cost
+        assert sentence in is_question(asked), cost
 
 
 async def test_a_first_cost_far_above_the_price_is_asked_about(http, shirts, owner):

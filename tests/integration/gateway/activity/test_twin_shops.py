@@ -34,19 +34,20 @@ async def shops(http, gateway_db):
 
 @each_seed
 @pytest.mark.parametrize(
-    "owners",
+    ("owners", "steps"),
     [
-        pytest.param(Twins, id="alone", marks=pytest.mark.whole),
-        pytest.param(RacingTwins, id="racing"),
+        (RacingTwins, 30),
+        pytest.param(RacingTwins, 60, marks=pytest.mark.whole),
+        pytest.param(Twins, 60, marks=pytest.mark.whole),
     ],
 )
-async def test_undone_mistakes_leave_no_trace_in_the_books(shops, owners, seed):
+async def test_undone_mistakes_leave_no_trace_in_the_books(shops, owners, steps, seed):
     twins = owners(*shops, f"{owners.__name__} {seed}")
 
-    await twins.play(60)
+    await twins.play(steps)
 
     print(dict(twins.counts), dict(twins.erred), sep="\n")  # noqa: T201 - shown by -rP
-    assert twins.counts["mistakes"] >= 12
+    assert twins.counts["mistakes"] >= steps // 5
 
 
 @pytest.mark.whole

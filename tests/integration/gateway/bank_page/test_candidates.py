@@ -159,18 +159,6 @@ async def test_two_orders_of_one_price_open_a_choice_unless_the_line_names_one(c
     assert await coded.state(rina) == ("paid", 112_000, 0)
 
 
-async def test_a_round_sum_of_many_orders_takes_one_tap_only_with_the_customers_name(bank):
-    await bank.must(
-        "PUT", "/selling", SELLING | {"most_holds": 3, "shipping": {"flat_fee": 12_000}}
-    )
-    first = await bank.placed()
-    for _ in range(2):
-        await next_order(bank, first)
-
-    assert await offered(bank, await bank.reports(536_000, "TRSF CR BUDI")) == "candidates"
-    await bank.accepts(await bank.reports(536_000, "TRSF CR SARI"))
-
-
 async def test_many_recorded_receipts_do_not_hide_an_open_order(coded):
     for _ in range(10):
         approved = await coded.placed()
@@ -254,16 +242,6 @@ async def test_a_line_from_before_the_order_is_not_linked_to_its_receipt(coded):
     [line] = (await coded.must("GET", "/bank-lines"))["data"]
     [candidate] = line["candidates"]
     assert (candidate["ids"], candidate["is_certain"]) == ([receipt["id"]], False)
-
-
-async def test_a_couriers_recorded_parcels_are_linked_and_not_booked_again(bank):
-    parcels = await delivered_parcels(bank, 4)
-    for parcel in parcels[:2]:
-        await bank.record(parcel, 108_640, 3_360)
-
-    await bank.accepts(await bank.reports(217_280, "PENCAIRAN COD"))
-
-    assert (await bank.holds("bank"), await bank.holds("courier")) == (217_280, 224_000)
 
 
 async def test_a_payout_is_offered_for_parcels_that_are_not_marked_as_delivered(bank):

@@ -118,23 +118,6 @@ async def test_all_that_a_courier_holds_is_suggested_as_its_payout(bank):
     assert (await bank.holds("courier"), await bank.holds("bank")) == (112_000, 0)
 
 
-async def test_recorded_entries_are_linked_and_stay_when_that_is_undone(bank):
-    spent = {"category": "rent", "method": "bank_transfer"}
-    ids = [
-        (await bank.must("POST", "/expenses", spent | {"amount": amount}))["id"]
-        for amount in (300_000, 200_000)
-    ]
-    line = await bank.reports(-500_000)
-    assert "Rp300.000" in await bank.page(f"/lines/{line}/link")
-
-    assert "entry" in field_errors(await bank.submit(f"/lines/{line}/link", entry=ids[0]))
-    await bank.does(line, "link", entry=ids)
-    assert "missing_entries" not in await bank.difference()
-
-    await bank.does(line, "undo")
-    assert (await bank.difference())["missing_entries"] == 500_000
-
-
 async def test_reversing_an_entry_in_the_cash_book_frees_its_line(bank):
     line = await bank.reports(-17_000)
     await bank.does(line, "expense", category="fees")

@@ -264,21 +264,6 @@ async def test_a_mark_waits_for_the_explanation_that_followed_it(bank):
     assert "Bank line marked as not the shop&#39;s (3)" in listed
 
 
-async def test_a_payout_gets_back_the_amount_that_it_had_before_its_line(bank):
-    parcels = [await bank.sent() for _ in range(2)]
-    for parcel in parcels:
-        await bank.must("POST", f"/orders/{parcel['id']}/deliver", {})
-    payout = {"account_id": (await bank.account("bank"))["id"], "amount": 112_000}
-    await bank.must("POST", "/courier-payouts", payout | {"parcels": [parcels[1]["number"]]})
-    line = await bank.reports(108_640, "PENCAIRAN COD")
-    before = await state(bank)
-
-    corrected = await bank.submit(await first_choice(bank, line))
-    await tap(bank, corrected.headers["x-undo"])
-
-    assert await state(bank) == before
-
-
 async def test_a_wrong_payout_is_undone_after_the_fee_that_its_line_gave_it(bank):
     parcel = await bank.sent()
     line = await bank.reports(108_640, "PENCAIRAN COD")

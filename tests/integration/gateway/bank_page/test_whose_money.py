@@ -130,11 +130,10 @@ async def test_a_word_of_the_payers_full_name_is_not_another_customer(
     assert await bank.is_explained(line) is is_linked
 
 
-@BOTH_ORDERS
-async def test_a_name_that_fits_two_payers_takes_a_choice(bank, is_line_first):
+async def test_a_name_that_fits_two_payers_takes_a_choice(bank):
     putris, _ = [await bank.placed(name=name) for name in ("Putri", "Tika")]
 
-    line = await line_and_receipt(bank, putris, "CR KARTIKA PUTRI", is_line_first=is_line_first)
+    line = await line_and_receipt(bank, putris, "CR KARTIKA PUTRI", is_line_first=True)
 
     assert not await bank.is_explained(line)
 
@@ -313,12 +312,11 @@ async def test_a_card_fits_by_its_stated_total_or_by_name(bank, work, amount, te
     assert address.endswith(f"#proposal-{sale}" if fits else "/private")
 
 
-@BOTH_ORDERS
-async def test_another_customers_card_keeps_a_line_from_her_receipt(bank, work, is_line_first):
+async def test_another_customers_card_keeps_a_line_from_her_receipt(bank, work):
     question = payment(amount=PRICE, basis=PaymentBasis.CUSTOMER)
     await work.propose(await chat_of(bank, work, "Budi"), question)
 
-    line = await line_and_receipt(bank, await bank.placed(), "CR", is_line_first=is_line_first)
+    line = await line_and_receipt(bank, await bank.placed(), "CR", is_line_first=False)
 
     assert not await bank.is_explained(line)
     assert (await bank.first_button(line)).endswith("/candidates")

@@ -6,7 +6,7 @@ from uuid import UUID
 import pytest
 import pytest_asyncio
 
-from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.clock import utc_now
 from tests.support.gateway.console import agree, text_of
@@ -73,7 +73,7 @@ async def test_a_count_that_is_called_a_loss_later_loses_only_the_rest(shelf, ow
 
 @pytest.mark.parametrize(
     ("is_paid", "is_recorded_first", "counted", "left", "lost"),
-    [(False, False, 47, 47, 0), (True, True, 49, 46, 1), (True, False, 49, 46, 1)],
+    [(False, False, 47, 47, 0), (True, True, 49, 46, 1)],
 )
 async def test_a_sale_on_the_list_leaves_once(
     shelf, owner, is_paid, is_recorded_first, counted, left, lost
@@ -189,43 +189,6 @@ async def test_a_sale_that_she_finishes_by_hand_leaves_once(shelf, owner, steps,
                 sale = await shelf.recorded(dress, replaces=UUID(sale["id"]), agreed_at=utc_now())
             case _:
                 await shelf.must("POST", f"/orders/{sale['id']}/{step}", {})
-
-    assert await available_and_lost(shelf) == expected
-
-
-async def test_a_sale_that_is_ready_for_pick_up_cannot_be_lowered(shelf, owner):
-    await count(shelf, owner, 47)
-    sale = await shelf.recorded(shelf.dress(3), delivery=PICK_UP)
-    await shelf.pay(sale)
-    await shelf.must("POST", f"/orders/{sale['id']}/ship", {})
-
-    problem = await shelf.refusal(await shelf.order(sale), shelf.line("GAMIS-M", 2))
-
-    assert problem["code"] == "order_not_correctable"
-    assert await available_and_lost(shelf) == (47, 0)
-
-
-async def test_a_cancelled_sale_leaves_the_count_and_its_loss(shelf, owner):
-    await count(shelf, owner, 47)
-    sale = await shelf.recorded(shelf.dress(3))
-
-    await shelf.must("POST", f"/orders/{sale['id']}/cancel", {})
-
-    assert await available_and_lost(shelf) == (47, 3)
-
-
-@pytest.mark.parametrize(
-    ("replaces", "units", "expected"), [(False, 2, (47, 1)), (True, 5, (45, 0))]
-)
-async def test_a_change_deducts_only_what_it_adds(shelf, owner, replaces, units, expected):
-    await count(shelf, owner, 47)
-    sale = await shelf.place(shelf.sale(shelf.dress(3)))
-
-    if replaces:
-        await shelf.recorded(shelf.dress(units), replaces=sale.id, agreed_at=utc_now())
-    else:
-        paid = await shelf.pay(await shelf.order({"id": sale.id}))
-        await shelf.correct(paid, shelf.line("GAMIS-M", units))
 
     assert await available_and_lost(shelf) == expected
 

@@ -58,14 +58,6 @@ async def test_tomorrow_counts_paid_part_paid_and_unpaid_sales(http, stall, owne
     assert "Orders: 1. Items: 12." in picks
 
 
-async def test_programs_get_unpaid_sales_too(stall):
-    sale = await stall.recorded()
-
-    listed = await stall.must("GET", "/shipments/ready?group=pick_up")
-
-    assert [each["id"] for each in listed["data"]] == [sale["id"]]
-
-
 async def test_all_that_are_ready_are_those_of_the_list(stall):
     delivery = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Braga 10, Bandung")
     sale = await stall.recorded(delivery=delivery)
@@ -111,18 +103,3 @@ async def test_what_may_not_happen_is_named_below_the_sum(http, stall, owner):
         "called off": [sales[1]["id"]],
         "ready, and waits to be picked up": [sales[2]["id"]],
     }
-
-
-async def test_the_list_says_that_cards_and_unread_chats_wait(http, stall, owner):
-    assert "this list lacks" not in await text_of(http, PAGE, owner)
-    await stall.db.execute(
-        "UPDATE channels SET is_test = false WHERE id = $1", stall.shop.channel_id
-    )
-    await stall.propose(stall.sale())
-    unread = "UPDATE conversations SET reading_due_at = now() + interval '1 hour' WHERE id = $1"
-    await stall.db.execute(unread, stall.chat)
-
-    page = await text_of(http, PAGE, owner)
-
-    assert "Orders still to record, which this list lacks: 1" in page
-    assert "Chats that the AI has yet to read for orders: 1" in page

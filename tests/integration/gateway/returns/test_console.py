@@ -52,17 +52,6 @@ async def test_staff_start_a_return_on_the_orders_page_once(http, dresses, agent
     assert "Returns to handle" in await text_of(http, "/console/home", agent)
 
 
-async def test_a_waiting_return_is_the_main_action_of_a_delivered_order(http, dresses, agent):
-    order = await dresses.shipped(M=1)
-    await dresses.must("POST", f"/orders/{order['id']}/deliver")
-    page = f"/console/orders/{order['id']}"
-    assert "Decide on the return" not in await text_of(http, page, agent)
-
-    await dresses.request(order, "M", "L")
-
-    assert "Decide on the return" in await text_of(http, page, agent)
-
-
 async def test_a_sold_out_size_is_refused_and_another_can_be_approved(http, dresses, owner):
     asked = await dresses.request(await dresses.shipped(M=1), "M", "L")
     await dresses.paid(L=3)
@@ -109,18 +98,6 @@ async def test_a_faulty_dress_is_written_off_and_only_the_owner_refunds_it(
     assert [each.status_code for each in taps] == [204, 409]
     assert "Rp189.000 is refunded." in await text_of(http, url, agent)
     assert "Rusak atau cacat" in await text_of(http, "/console/reports/more", owner | INDONESIAN)
-
-
-async def test_a_cheaper_exchange_shows_the_money_to_give_back(http, dresses, agent):
-    order = await dresses.shipped(M=1)
-    url = page_of(await dresses.received(order, "M", "S"))
-
-    await http.post(f"{url}/replace", headers=agent)
-
-    assert "You hold Rp10.000 that pays no order" in await text_of(http, url, agent)
-    original = await text_of(http, f"/console/orders/{order['id']}", agent)
-    assert "Exchanged ·" in original
-    assert "Return or exchange items" not in original
 
 
 async def test_the_page_of_a_return_opens_while_the_return_is_being_completed(

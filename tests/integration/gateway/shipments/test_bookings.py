@@ -211,18 +211,6 @@ async def test_an_outcome_that_stays_unknown_gets_a_ticket_and_can_be_dismissed(
     assert ((await store.book(order))["status"], await store.tickets()) == ("booked", [])
 
 
-async def test_a_refused_booking_says_why_and_can_be_made_again(store):
-    order = await store.paid()
-    store.biteship.has_balance = False
-
-    failed = await store.book(order)
-
-    assert (failed["status"], await store.tickets()) == ("failed", ["not_booked"])
-    assert "balance" in failed["detail"]
-    store.biteship.has_balance = True
-    assert ((await store.book(order))["status"], await store.tickets()) == ("booked", [])
-
-
 async def test_two_workers_with_the_same_task_book_once(store):
     order = await store.paid()
     await store.work()

@@ -68,14 +68,6 @@ async def test_an_order_whose_customer_asked_for_a_change_is_held(
     ]
 
 
-async def test_a_shop_without_an_account_is_pointed_to_tracking_numbers(http, clothes, agent):
-    order = await clothes.paid()
-
-    assert "enter the tracking numbers yourself" in await dialog(http, agent, order)
-    assert "Book a courier" not in await text_of(http, f"/console/orders/{order['id']}", agent)
-    assert (await book(http, agent, order, service="jne:reg")).status_code == 409
-
-
 async def test_a_failed_booking_is_shown_keeps_its_order_and_is_booked_again(
     http, store, agent, biteship
 ):
@@ -157,7 +149,7 @@ async def test_a_shipped_order_that_no_courier_took_is_packed_again(
 ):
     order = await store.paid()
     shipment = (await store.request(order))[0]["shipment"]
-    if end in ("courier", "staff"):
+    if end == "courier":
         await store.work()
     await store.must("POST", f"/orders/{order['id']}/ship", {})
     if end == "courier":

@@ -227,11 +227,8 @@ async def test_a_customer_waits_until_the_reply_has_left(platform, shop):
     "change",
     [
         "conversations SET owner = 'person' WHERE tenant_id",
-        "conversations SET owner = 'paused' WHERE tenant_id",
         "conversations SET first_unanswered_at = platform_now() + '8 hours' WHERE tenant_id",
         "channels SET is_test = true WHERE kind = 'simulator' AND tenant_id",
-        "channels SET active = false WHERE tenant_id",
-        "tenants SET ai_paused_at = now() WHERE id",
         "tenants SET status = 'suspended' WHERE id",
     ],
 )

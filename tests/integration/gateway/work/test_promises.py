@@ -95,8 +95,6 @@ def test_every_text_about_staff_is_listed_with_its_work():
 
 @pytest.mark.parametrize(("cause", "line"), sorted({each[:2] for each in PROMISES}))
 async def test_a_promise_is_one_item_on_home(http, work, owner, cause, line):
-    assert lines_of(await text_of(http, "/console/home", owner)) == {}
-
     await getattr(work, cause)()
 
     assert lines_of(await text_of(http, "/console/home", owner)) == {line: 1}

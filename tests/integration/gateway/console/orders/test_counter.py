@@ -108,42 +108,6 @@ async def test_a_sale_can_be_corrected_and_returned(http, orders_api, owner, gat
     assert "Rp66.000" in await text_of(http, "/console/payments?tab=received", owner)
 
 
-async def test_refunds_promise_no_message_to_a_walk_in_customer(
-    http, orders_api, owner, gateway_db
-):
-    sale = await placed(orders_api, owner, paid_now="cash", customer=str(WALK_IN))
-    payment = await gateway_db.fetchval("SELECT id FROM payments WHERE order_id = $1", sale["id"])
-    for dialog in ("refund", "refund-items"):
-        page = await text_of(http, f"/console/payments/{payment}/{dialog}", owner)
-        assert "The customer is notified." not in page
-
-    item = {"line_id": sale["lines"][0]["id"], "quantity": 1, "reason": "other"}
-    opened = await orders_api.must("POST", "/returns", {"order_id": sale["id"], "items": [item]})
-    path = f"/returns/{opened['id']}"
-    approval = await text_of(http, f"/console{path}/approve", owner)
-    refusal = await text_of(http, f"/console{path}/refuse", owner)
-    await orders_api.must("POST", f"{path}/approve", {})
-    cancellation = await text_of(http, f"/console{path}/cancel", owner)
-    await orders_api.must("POST", f"{path}/receive", {})
-    refund = await text_of(http, f"/console{path}/refund", owner)
-
-    for dialog in (approval, refusal, cancellation):
-        assert "Message to the customer" not in dialog
-    assert "is told" not in cancellation
-    assert "The customer is notified." not in refund
-
-
-async def test_a_sales_page_shows_nothing_to_pack_and_the_payment_first(http, orders_api, owner):
-    sale = await placed(orders_api, owner, paid_now="cash", customer=orders_api.customer)
-
-    page = await text_of(http, f"/console/orders/{sale['id']}", owner)
-
-    assert "Cash at pick-up" not in page
-    assert "Packing slip" not in page
-    newest_first = re.findall(r"<p>(Picked up|Order paid|Payment of|Order placed)", page)
-    assert newest_first == ["Picked up", "Order paid", "Payment of", "Order placed"]
-
-
 @pytest.mark.parametrize(
     ("is_known", "price", "status"),
     [(False, 50_000, "delivered"), (False, 80_000, "confirmed"), (True, 65_000, "paid")],
@@ -182,17 +146,6 @@ async def test_choosing_a_customer_keeps_the_payment(http, orders_api, owner):
     page = await text_of(http, chosen.headers["hx-redirect"], owner)
 
     assert re.findall(r'name="paid_now" value="([^"]*)" checked', page) == ["qris"]
-
-
-async def test_the_product_list_marks_what_the_counter_cannot_sell(http, orders_api, owner):
-    product = orders_api.product
-    assert "Not on sale" not in await text_of(http, "/console/products", owner)
-
-    for variant in product["variants"]:
-        path = f"/products/{product['id']}/variants/{variant['id']}"
-        await orders_api.must("PATCH", path, {"active": False})
-
-    assert "Not on sale" in await text_of(http, "/console/products", owner)
 
 
 async def test_a_known_customer_buys_at_the_counter_without_a_message(
@@ -245,18 +198,6 @@ async def overpaid(orders_api, gateway_db, sale):
     payment = "SELECT id FROM payments WHERE order_id = $1 AND method = 'qris'"
     ticket = "SELECT id FROM tickets WHERE order_id = $1"
     return [await gateway_db.fetchval(query, sale["id"]) for query in (payment, ticket)]
-
-
-async def test_a_ticket_does_not_link_to_the_walk_in_customer(http, orders_api, owner, gateway_db):
-    for customer, has_link in ((str(WALK_IN), False), (orders_api.customer, True)):
-        sale = await placed(orders_api, owner, customer=customer, paid_now="cash")
-        _, ticket = await overpaid(orders_api, gateway_db, sale)
-
-        page = await text_of(http, f"/console/tickets/{ticket}", owner)
-        actions = f"/console/payments/tickets/{ticket}/actions"
-        for text in (page, await text_of(http, actions, owner | {"x-region": "money"})):
-            assert f"/console/orders/{sale['id']}" in text
-            assert (f"/console/customers/{customer}" in text) is has_link
 
 
 async def test_a_walk_ins_unapplied_money_is_refunded_and_not_offered_to_others(

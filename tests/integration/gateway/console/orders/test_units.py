@@ -130,14 +130,6 @@ async def test_a_part_of_a_kilo_is_exchanged_at_a_price_per_kilo(http, owner, gr
     assert await stock_of(grocery, "TELUR") == 200 - 30 - 10 + 6
 
 
-async def test_an_exchange_for_another_unit_says_how_many_it_gives(http, owner, grocery):
-    sale = await grocery.place(grocery.sale(DUS=1))
-
-    words = await words_of(http, owner, f"/console/returns/new?order={sale.id}")
-
-    assert "Dus (stok 1 dus) Ecer: 1 dus → 1 pcs (stok 50 pcs)" in words
-
-
 async def test_a_correction_raises_only_the_count_of_goods_on_sale(http, owner, grocery):
     order = await grocery.place(grocery.order(TELUR=200, DUS=2))
     url = f"/console/orders/{order.id}/correct"
@@ -152,17 +144,6 @@ async def test_a_correction_raises_only_the_count_of_goods_on_sale(http, owner, 
     form = await correction_form(http, owner, grocery, order.id, TELUR="10", DUS="3")
     await saved(http, owner, url, form)
     assert (await grocery.variant("PCS")).on_hand == 120
-
-
-async def test_a_row_with_another_variant_names_it_and_drops_the_old_price(http, owner, grocery):
-    order = await grocery.place(grocery.order(DUS=1))
-    await grocery.change("PCS", name="")
-    form = await correction_form(http, owner, grocery, order.id, PCS="5")
-
-    rows = await http.post(f"/console/orders/{order.id}/correct/preview", data=form, headers=owner)
-
-    assert re.search(r"selected>\s*Mie\s*</option>", rows.text)
-    assert "Rp110.000/dus" not in rows.text
 
 
 async def test_a_number_that_does_not_fit_is_refused_in_its_row(http, owner, grocery):

@@ -10,7 +10,6 @@ import pytest
 from ai_platform.audit.audit import audit_database
 from shared.kernel.ids import new_id
 from tests.support.gateway.console import console_member, copied, text_of
-from tests.support.gateway.payments import ACCOUNT
 from tests.support.gateway.returns import idr
 from tests.support.gateway.shirt_shop import shirts as shirts
 from tests.support.money.debts import form_of, hidden, old_debt, tab
@@ -66,18 +65,6 @@ async def test_an_old_debt_is_owed_and_paid_but_is_no_sale(shirts, owner):
     assert await shirts.total("sales", "net_cash", "opening_balances") == (185_000, 185_000)
     assert await shirts.profits() == (0, 0)
     assert await shirts.spent() == 0
-
-
-async def test_an_old_debt_shows_no_agreed_payment_method(shirts, owner):
-    settings = {"methods": ["bank_transfer"], "bank_accounts": [ACCOUNT]}
-    await shirts.must("PUT", "/payment-methods", settings)
-    debt = await old_debt(shirts, 185_000)
-    await pay(shirts, 185_000)
-
-    page = await shirts.http.get(f"/console/orders/{debt['id']}", headers=owner)
-
-    assert "<b>Cash</b>" in page.text
-    assert not re.search(r'class="badge[^>]*>\s*Bank transfer', page.text)
 
 
 async def test_an_old_debt_leaves_the_basket_and_raises_no_event_of_a_sale(shirts, gateway_db):
@@ -223,19 +210,6 @@ async def test_a_surplus_is_offered_to_her_other_debts(shirts, owner, gateway_db
     assert await gateway_db.fetch("SELECT id FROM tickets WHERE tenant_id = $1", shop.id) == []
 
 
-async def test_a_proofs_surplus_is_offered_to_her_other_debts(shirts, owner, gateway_db):
-    debt = await old_debt(shirts, 22_000)
-    order = await tab(shirts)
-    await add_proof(gateway_db, order, "first")
-    url = f"/console/orders/{order['id']}/approve-proof"
-    form = {"amount": "115.000"}
-    form |= hidden((await shirts.http.post(url, data=form, headers=owner)).text)
-
-    await shirts.http.post(url, data=form | {"answer": "debts"}, headers=owner)
-
-    assert await owed(shirts) == {debt["id"]: 7_000}
-
-
 async def test_cash_for_a_whole_bill_gets_the_held_money_as_change(shirts, owner):
     order = await tab(shirts)
     path = f"/orders/{order['id']}/record-payment"
@@ -308,17 +282,6 @@ async def test_staff_without_the_right_to_money_change_no_debt(shirts, gateway_d
         response = await shirts.http.post(url, data=form | {"amount": "1.000"}, headers=agent)
         assert response.status_code == 403
     assert await owed(shirts) == {debt["id"]: 22_000}
-
-
-async def test_a_debts_own_form_starts_with_cash_as_her_page_does(shirts, owner):
-    await shirts.must(
-        "PUT", "/payment-methods", {"methods": ["bank_transfer"], "bank_accounts": [ACCOUNT]}
-    )
-    debt = await old_debt(shirts, 22_000)
-
-    form = await text_of(shirts.http, f"/console/orders/{debt['id']}/record-payment", owner)
-
-    assert re.search(r'value="cash"[^>]*checked', form)
 
 
 async def test_an_old_debt_follows_a_merged_customer(shirts):

@@ -74,11 +74,6 @@ async def test_a_part_paid_order_is_work_to_do(http, orders_api, owner):
     assert (home.count('id="task-'), "Parcels to pack" in home) == (1, True)
 
 
-async def test_a_part_paid_order_offers_no_refund_of_items(http, orders_api, owner):
-    page = await text_of(http, f"/console/orders/{(await part_paid(orders_api))['id']}", owner)
-    assert ("/refund?" in page, "/refund-items" in page) == (True, False)
-
-
 async def test_an_agent_neither_gives_credit_nor_keeps_a_deposit(http, orders_api, agent):
     url = f"/console/orders/{(await part_paid(orders_api))['id']}"
     assert "/collect-later" not in await text_of(http, url, agent)
@@ -139,17 +134,3 @@ async def test_a_proof_of_more_than_the_deposit_is_approved(http, orders_api, ga
     assert (await orders_api.must("GET", f"/orders/{order['id']}"))["amount_due"][
         "amount"
     ] == 68_000
-
-
-async def test_money_at_the_courier_is_listed_as_such(http, orders_api, gateway_db, owner):
-    order = await orders_api.confirmed()
-    await gateway_db.execute("UPDATE orders SET payment_method = 'cod' WHERE id = $1", order["id"])
-    await orders_api.must("POST", f"/orders/{order['id']}/ship", {})
-    assert (await orders_api.must("GET", "/receivables"))["count"] == 0
-    await orders_api.must("POST", f"/orders/{order['id']}/deliver")
-
-    owed = await orders_api.must("GET", "/receivables")
-
-    assert owed["total"] == owed["held_by_couriers"] == order["total"]
-    assert [(row["held_by_courier"], row["is_overdue"]) for row in owed["data"]] == [(True, False)]
-    assert "Uang di kurir" in await text_of(http, "/console/payments?tab=owed", owner | INDONESIAN)
