@@ -109,7 +109,7 @@ async def check_summary(steps, diary, whole, costs, rng):
         assert found == diary.accounts(period.last), summary
         assert sums.opening.accounts == sum(diary.accounts(before).values()), summary
         named = sum(each.amount for each in sums.debtors)
-        assert named == sums.closing.owed or sums.debtor_count > len(sums.debtors)
+        assert named == sums.closing.owed
         owed = sum(each.amount for each in summary.suppliers)
         assert owed == diary.supplier.owed(period.last), summary
         others = [e for e in steps.model.others if before < e.movements[0].day <= period.last]

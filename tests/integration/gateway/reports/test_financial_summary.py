@@ -1,11 +1,9 @@
 """The first page of reports counts things on their own days, and adds up for any period."""
 
-import io
 from datetime import timedelta
 from functools import partial
 from uuid import UUID
 
-import pdfplumber
 import pytest
 import pytest_asyncio
 
@@ -22,8 +20,8 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
 from tests.support.gateway.app import a_customer, a_key
-from tests.support.gateway.console import INDONESIAN, text_of
 from tests.support.gateway.console import owner as owner
+from tests.support.gateway.console import text_of
 from tests.support.gateway.reports import at
 from tests.support.gateway.returns import HOME, idr
 from tests.support.gateway.shirt_shop import shirts as shirts
@@ -214,22 +212,17 @@ async def test_a_first_cost_applies_to_the_earlier_sales(shirts, http, owner, ga
     assert (without_costs["turnover"], without_costs["profit"]) == (idr(40_000), None)
 
 
-async def test_the_pdf_is_one_page_with_the_same_figures(shirts, record, http, owner):
+async def test_debtors_that_do_not_fit_the_sheet_follow_it(shirts, record, http, owner):
     await shirts.db.freeze(at("02-20 10:00"))
     for number in range(14):
-        name = f"Bu (Siti) \\ 🌸 {'Nurhaliza ' * 7}{number}"
+        name = f"Siti {number}"
         customer = await a_customer(shirts.db, shirts.shop, name, f"+62812000001{number:02}")
         await record(1, "02-20 09:00", customer=customer)
 
-    response = await http.get(f"/console/reports/summary.pdf{FEBRUARY}", headers=owner | INDONESIAN)
+    summary = await summary_of(http, owner, FEBRUARY)
 
-    with pdfplumber.open(io.BytesIO(response.content)) as pdf:
-        [page] = pdf.pages
-        text = page.extract_text()
-    assert "Laporan keuangan: Februari 2026" in text
-    assert "Piutang Rp1.400.000" in text
-    assert text.count("Bu (Siti) \\ Nurhaliza") == 12
-    assert (await summary_of(http, owner, FEBRUARY))["owed"]["and 2 more"] == 200_000
+    assert summary["owed"]["and 2 more"] == sum(summary["owed_rest"].values()) == 200_000
+    assert {*summary["owed"], *summary["owed_rest"]} >= {f"Siti {number}" for number in range(14)}
 
 
 async def test_goods_that_she_still_had_count_when_they_leave(shirts, record, uow, http, owner):
@@ -313,7 +306,6 @@ async def test_figures_that_do_not_add_up_are_not_shown(shirts, http, owner, mon
 
     assert await summary_of(http, owner) == {}
     assert "do not add up" in await text_of(http, "/console/reports", owner)
-    assert (await http.get("/console/reports/summary.pdf", headers=owner)).status_code == 303
     assert (await shirts.must("GET", "/reports/summary"))["is_complete"] is False
 
 

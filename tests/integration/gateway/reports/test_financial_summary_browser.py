@@ -18,6 +18,12 @@ from tests.support.money.debts import old_debt, tab
 
 pytestmark = pytest.mark.browser
 
+WATCH_PRINTING = """() => {
+    window.steps = [];
+    window.print = () => steps.push("print");
+    EventSource.prototype.close = () => steps.push("close the stream");
+}"""
+
 
 async def fill_every_section(shirts):
     await shirts.ships_for(12_000)
@@ -29,13 +35,13 @@ async def fill_every_section(shirts):
     for category in ExpenseCategory:
         await shirts.must("POST", "/expenses", {"amount": idr(25_000), "category": category})
     for number in range(14):
-        name = f"Bu Siti Nurhaliza {'binti Abdullah ' * (number % 4)}{number}"
+        name = f"Nguyễn Thị {'binti Abdullah ' * (number % 4)}{number} Akhir"
         shirts.customer = await a_customer(shirts.db, shirts.shop, name, f"+62812000001{number:02}")
         await old_debt(shirts, 1_250_000 + number)
         await tab(shirts)
 
 
-async def test_a_full_month_fits_a_phone_and_one_sheet(gateway_db, shirts, owner):
+async def test_a_full_month_fits_a_phone_and_prints_every_debtor(gateway_db, shirts, owner):
     await fill_every_section(shirts)
     async with open_browser() as browser, served(gateway_db) as url:
         context = await browser.new_context(viewport=PHONE, locale="id")
@@ -46,15 +52,15 @@ async def test_a_full_month_fits_a_phone_and_one_sheet(gateway_db, shirts, owner
         await page.goto(f"{url}/console/reports")
         assert await page_problems(page) == []
         printed = await page.pdf(prefer_css_page_size=True)
-        async with page.expect_download() as download:
-            await page.get_by_role("link", name="Bagikan PDF").click()
-        shared = (await (await download.value).path()).read_bytes()
+        await page.evaluate(WATCH_PRINTING)
+        await page.get_by_role("button", name="Cetak atau simpan PDF").click()
+        assert await page.evaluate("steps") == ["close the stream", "print"]
 
         await page.locator(".period summary").click()
         await page.locator(".months a").first.click()
         await expect(page.locator(".stat").first).to_contain_text("Rp0")
 
-    for content in (printed, shared):
-        with pdfplumber.open(io.BytesIO(content)) as pdf:
-            [sheet] = pdf.pages
-            assert "Piutang Rp19.068.091" in sheet.extract_text()
+    with pdfplumber.open(io.BytesIO(printed)) as pdf:
+        sheet, rest = (each.extract_text() for each in pdf.pages)
+    assert "Piutang Rp19.068.091" in sheet
+    assert (sheet + rest).count("Nguyễn") == (sheet + rest).count("Akhir") == 14

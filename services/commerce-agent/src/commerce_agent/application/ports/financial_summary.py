@@ -63,7 +63,6 @@ class SummarySums:
     other_income: int
     expenses: Mapping[ExpenseCategory, int]
     accounts: Sequence[AccountAmount]
-    debtor_count: int
     debtors: Sequence[NamedAmount]
     """The largest first. A walk-in sale has no name."""
 
@@ -82,6 +81,6 @@ class SummaryCosts:
 class SummaryQueries(Protocol):
     """Reads stored totals, so refresh the `ReportTotals` first."""
 
-    async def sums(self, shop: TenantRow, period: Period, *, max_debtors: int) -> SummarySums: ...
+    async def sums(self, shop: TenantRow, period: Period) -> SummarySums: ...
 
     async def costs(self, shop: TenantRow, period: Period) -> SummaryCosts: ...

@@ -7,7 +7,6 @@ from datetime import date, timedelta
 from typing import Annotated, Any, Final
 
 from fastapi import Query, Response
-from fastapi.responses import RedirectResponse
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.conversation_queries import (
@@ -28,8 +27,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.summary.pdf import sheet_pdf
-from gateway.interface.console.summary.sheet import sheet_of
+from gateway.interface.console.summary_sheet import sheet_of
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.controllers.crm.reports.report_controller import REPORTS, download
 from gateway.interface.http.audit_actor import audit_export
@@ -59,22 +57,6 @@ async def reports_page(view: CurrentView, first: FirstDay = "", last: LastDay = 
         sheet=summary and sheet_of(summary),
         without_cost=summary.costs.without_cost if summary and summary.costs else (),
         **values,
-    )
-
-
-@router.get("/summary.pdf")
-async def summary_pdf(view: CurrentView, first: FirstDay = "", last: LastDay = "") -> Response:
-    reports = await _open(view, view.services.reports, first, last)
-    summary = await _summary(view, view.services.financial_summaries, reports)
-    if summary is None:  # the page says why
-        return RedirectResponse(f"/console/reports?{view.request.url.query}", 303)
-    sheet = sheet_of(summary)
-    await audit_export(view.request, view.caller, view.tenant_id, ExportKind.REPORT, "summary")
-    name = f"{reports.shop.slug}-{reports.period.first}-{reports.period.last}.pdf"
-    return Response(
-        sheet_pdf(sheet, shop=reports.shop.name, title=_("Financial summary")),
-        media_type="application/pdf",
-        headers={"content-disposition": f'attachment; filename="{name}"'},
     )
 
 

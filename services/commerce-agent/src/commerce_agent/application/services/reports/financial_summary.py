@@ -23,8 +23,6 @@ from commerce_agent.domain.value_objects.reports.period import Period
 
 log = structlog.get_logger()
 
-MAX_DEBTORS: Final = 12
-"""As many as fit on the sheet."""
 _MAX_READS: Final = 3
 _REFRESH_SECONDS: Final = 5.0
 
@@ -136,7 +134,7 @@ class FinancialSummaryService:
     async def _read(self, reports: Reports, *, with_costs: bool) -> FinancialSummary:
         shop = reports.shop
         period = reports.period
-        sums = await self.queries.sums(shop, period, max_debtors=MAX_DEBTORS)
+        sums = await self.queries.sums(shop, period)
         end = datetime.combine(period.last, time.max, ZoneInfo(shop.timezone))
         debts = await self.supplier_debts.owed(shop.id, at=end)
         start = datetime.combine(period.first, time.min, end.tzinfo)

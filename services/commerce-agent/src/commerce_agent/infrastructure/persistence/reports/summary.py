@@ -6,7 +6,7 @@ from datetime import timedelta
 from typing import Final
 from uuid import UUID
 
-from sqlalchemy import func, select, text
+from sqlalchemy import ARRAY, any_, func, literal, select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.cash_book import Balances, CashEntryKind
@@ -104,7 +104,7 @@ class SqlSummaryQueries(SqlQueries):
     courier's account adds only what no parcel explains, such as a payout that came ahead.
     """
 
-    async def sums(self, shop: TenantRow, period: Period, *, max_debtors: int) -> SummarySums:
+    async def sums(self, shop: TenantRow, period: Period) -> SummarySums:
         earlier = Period(BEFORE_THE_BOOKS, period.first - timedelta(days=1))
         year = Period(period.last.replace(month=1, day=1), period.last)
         collected = select(func.sum(orders.c.courier_holds)).where(
@@ -119,8 +119,7 @@ class SqlSummaryQueries(SqlQueries):
             at_doors = int(await tx.connection.scalar(collected) or 0)
 
             after = {metric: _added(before[metric], during[metric]) for metric in before}
-            owing = +after[BALANCES]
-            debtors = await _named(tx.connection, shop, owing, max_debtors)
+            debtors = await _named(tx.connection, shop, +after[BALANCES])
 
         moved = [each for each in moved if each.kind not in _COLLECTIONS]
         within = [each for each in moved if not each.is_later]
@@ -141,7 +140,6 @@ class SqlSummaryQueries(SqlQueries):
             other_income=_sum(within, CashEntryKind.INCOME),
             expenses=expenses,
             accounts=[each for each in last_accounts if each.amount and not _is_courier(each)],
-            debtor_count=len(owing),
             debtors=debtors,
         )
 
@@ -164,12 +162,13 @@ async def _read_totals(
 
 
 async def _named(
-    connection: AsyncConnection, shop: TenantRow, owing: Counter[str], limit: int
+    connection: AsyncConnection, shop: TenantRow, owing: Counter[str]
 ) -> list[NamedAmount]:
-    largest = sorted(owing.items(), key=lambda each: (-each[1], each[0]))[:limit]
+    largest = sorted(owing.items(), key=lambda each: (-each[1], each[0]))
     name = func.coalesce(func.nullif(customers.c.name, ""), customers.c.phone, "")
+    ids = literal([UUID(key) for key in owing], ARRAY(customers.c.id.type))
     query = select(customers.c.id, name).where(
-        customers.c.tenant_id == shop.id, customers.c.id.in_([UUID(key) for key, _ in largest])
+        customers.c.tenant_id == shop.id, customers.c.id == any_(ids)
     )
     names = {str(key): text for key, text in await connection.execute(query)}
     return [NamedAmount(names.get(key, ""), amount) for key, amount in largest]

@@ -1,6 +1,7 @@
 // Dialogs: those in the page, those that are loaded, and the questions before an action.
 
 import { t } from "./i18n.js";
+import { printPage } from "./live.js";
 import { serial } from "./queue.js";
 import { toast } from "./toast.js";
 
@@ -10,7 +11,7 @@ document.addEventListener("click", async ({ target }) => {
   const { opens, closes, copy } = control.dataset;
   if (opens) document.getElementById(opens).showModal();
   else if (closes !== undefined) control.closest("dialog").close();
-  else if (copy === undefined) print();
+  else if (copy === undefined) printPage();
   else navigator.clipboard.writeText(copy).then(() => toast(t("Copied")));
 });
 

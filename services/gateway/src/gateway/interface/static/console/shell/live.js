@@ -43,6 +43,15 @@ function connect(signal) {
   };
 }
 
+// Safari does not open its print dialog while a request is open, and the stream is one.
+export function printPage() {
+  if (source && source.readyState !== EventSource.CLOSED) {
+    source.close();
+    setTimeout(connect, RECONNECT_MS, claim?.signal);
+  }
+  print();
+}
+
 // The visible tab takes the connection, since a phone may suspend the others at any time.
 function lead(steal) {
   claim?.abort();

@@ -1,4 +1,4 @@
-"""The financial summary as lines of text, from which its page and its PDF are drawn."""
+"""The financial summary as lines of text, from which its page is drawn."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -7,7 +7,6 @@ from typing import Final, Literal
 
 from babel.dates import format_date
 
-from commerce_agent.application.ports.financial_summary import NamedAmount
 from commerce_agent.application.services.reports.figures import Amount
 from commerce_agent.application.services.reports.financial_summary import FinancialSummary
 from commerce_agent.domain.entities.expense import ExpenseCategory
@@ -17,8 +16,8 @@ from gateway.interface.formatting.values import date_text
 from gateway.interface.i18n.translations import _, current_language
 from gateway.interface.pages import macro_text
 
-_MAX_NAMES: Final = 6
-"""Of suppliers and of accounts, so that the sheet stays one page."""
+_MAX_NAMES: Final = {"owed": 12, "owing": 6, "accounts": 6}
+"""By section, as many as fit on the first page. The others follow it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +26,9 @@ class Line:
     amount: int
     kind: Literal["plain", "signed", "sum", "detail"] = "plain"
     """A ``signed`` line adds to the next sum. A ``detail`` is a part of the line before it."""
+
+
+type _NamesAndTotals = tuple[Sequence[Line], Sequence[Line]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +44,8 @@ class Sheet:
     currency: str
     headlines: Sequence[Line]
     columns: tuple[Sequence[Section], Sequence[Section]]
-    note: str
+    continued: Sequence[Section]
+    """The names for which the columns have no room."""
 
     def amount_of(self, line: Line) -> str:
         sign = "+" if line.kind == "signed" and line.amount > 0 else ""
@@ -56,12 +59,23 @@ def sheet_of(summary: FinancialSummary) -> Sheet:
         Section("money", _("Money in and out"), [*_money(summary)]),
         Section("profit", _("Profit"), [*_profit(summary)]),
     ]
-    right = [
-        Section("owed", _("Who owes you, on %(day)s", day=day), [*_debtors(summary)]),
-        Section("owing", _("Whom you owe, on %(day)s", day=day), [*_suppliers(summary)]),
-        Section("accounts", _("Where the money is, on %(day)s", day=day), [*_accounts(summary)]),
-        Section("bridge", _("From turnover to money"), [*_bridge(summary)]),
-    ]
+    titles = {
+        "owed": _("Who owes you, on %(day)s", day=day),
+        "owing": _("Whom you owe, on %(day)s", day=day),
+        "accounts": _("Where the money is, on %(day)s", day=day),
+    }
+    lists = {"owed": _debtors, "owing": _suppliers, "accounts": _accounts}
+    right = []
+    continued = []
+    for name, title in titles.items():
+        named, totals = lists[name](summary)
+        shown = [*named[: _MAX_NAMES[name]]]
+        if rest := named[len(shown) :]:
+            others = _("and %(count)s more", count=figure(len(rest)))
+            shown.append(Line(others, sum(each.amount for each in rest)))
+            continued.append(Section(f"{name}_rest", _("%(title)s (continued)", title=title), rest))
+        right.append(Section(name, title, [*shown, *totals]))
+    right.append(Section("bridge", _("From turnover to money"), [*_bridge(summary)]))
     return Sheet(
         period=period_text(summary.period),
         currency=summary.currency,
@@ -72,7 +86,7 @@ def sheet_of(summary: FinancialSummary) -> Sheet:
             Line(_("What is left"), summary.left),
         ],
         columns=([each for each in left if each.lines], right),
-        note=_("A sale counts on the day the goods left, and money on the day it was paid."),
+        continued=continued,
     )
 
 
@@ -141,30 +155,29 @@ def _profit(summary: FinancialSummary) -> Iterator[Line]:
         yield Line(_("Today's stock, at cost"), summary.stock_value)
 
 
-def _debtors(summary: FinancialSummary) -> Iterator[Line]:
-    sums = summary.sums
-    named = [each._replace(name=each.name or _("Customer without a name")) for each in sums.debtors]
-    yield from _listed(named, sums.debtor_count, sums.closing.owed)
-    yield Line(_("Owed to you"), sums.closing.owed, "sum")
-    yield from _unless_zero("plain", (_("COD not yet paid out"), sums.closing.with_couriers))
+def _debtors(summary: FinancialSummary) -> _NamesAndTotals:
+    closing = summary.sums.closing
+    no_name = _("Customer without a name")
+    return [Line(name or no_name, amount) for name, amount in summary.sums.debtors], [
+        Line(_("Owed to you"), closing.owed, "sum"),
+        *_unless_zero("plain", (_("COD not yet paid out"), closing.with_couriers)),
+    ]
 
 
-def _suppliers(summary: FinancialSummary) -> Iterator[Line]:
-    total = sum(each.amount for each in summary.suppliers)
-    yield from _listed(summary.suppliers[:_MAX_NAMES], len(summary.suppliers), total)
-    yield Line(_("Owed to suppliers"), total, "sum")
+def _suppliers(summary: FinancialSummary) -> _NamesAndTotals:
     deposits = summary.sums.closing.deposits
-    yield from _unless_zero("plain", (_("Customers' deposits that you hold"), deposits))
+    return [Line(name, amount) for name, amount in summary.suppliers], [
+        Line(_("Owed to suppliers"), sum(each.amount for each in summary.suppliers), "sum"),
+        *_unless_zero("plain", (_("Customers' deposits that you hold"), deposits)),
+    ]
 
 
-def _accounts(summary: FinancialSummary) -> Iterator[Line]:
+def _accounts(summary: FinancialSummary) -> _NamesAndTotals:
     held = [
-        NamedAmount(_account_name(account.label if account else ""), amount)
+        Line(_account_name(account.label if account else ""), amount)
         for account, amount in sorted(summary.sums.accounts, key=lambda each: -abs(each.amount))
     ]
-    total = summary.sums.closing.accounts
-    yield from _listed(held[:_MAX_NAMES], len(held), total)
-    yield Line(_("Closing balance"), total, "sum")
+    return held, [Line(_("Closing balance"), summary.sums.closing.accounts, "sum")]
 
 
 def _bridge(summary: FinancialSummary) -> Iterator[Line]:
@@ -188,14 +201,6 @@ def _bridge(summary: FinancialSummary) -> Iterator[Line]:
 
 def _account_name(label: str) -> str:
     return macro_text("money/_accounts.html", "account_text", label)
-
-
-def _listed(shown: Sequence[NamedAmount], count: int, total: int) -> Iterator[Line]:
-    """Name some of those who make up a total, and sum the others."""
-    yield from (Line(name, amount) for name, amount in shown)
-    if count > len(shown):
-        others = _("and %(count)s more", count=figure(count - len(shown)))
-        yield Line(others, total - sum(each.amount for each in shown))
 
 
 def _unless_zero(
