@@ -6,7 +6,6 @@ All of it is JSON, so that a parser that was fed a hostile file can hand back no
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
-from datetime import date
 from decimal import Decimal
 from pathlib import Path
 from typing import Final
@@ -18,17 +17,10 @@ from commerce_agent.application.services.imports.fields import PRODUCT_FIELDS
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.options import (
     BadImportOption,
-    ImportOptions,
-    ListKind,
     ParseRequest,
-    Repair,
 )
 from commerce_agent.application.services.imports.report import (
-    ColumnRead,
     FileReport,
-    FileWarning,
-    NotRead,
-    RepairOffer,
     RowError,
 )
 from commerce_agent.application.services.imports.statements.errors import (
@@ -38,7 +30,6 @@ from commerce_agent.application.services.imports.statements.errors import (
     PasswordRequired,
     WrongFilePassword,
 )
-from commerce_agent.domain.services.imports.number_format import NumberFormat
 from shared.kernel.errors import Detail, Invalid
 from shared.kernel.json_codec import decode_json, encode_json
 
@@ -71,13 +62,7 @@ def write_request(folder: Path, request: ParseRequest) -> None:
 
 
 def read_request(folder: Path) -> ParseRequest:
-    request = decode_json((folder / _REQUEST).read_bytes())
-    options = request["options"]
-    options["number_format"] = options["number_format"] and NumberFormat(options["number_format"])
-    options["repairs"] = tuple(map(Repair, options["repairs"]))
-    request |= {"kind": ListKind(request["kind"]), "options": ImportOptions(**options)}
-    request["today"] = request["today"] and date.fromisoformat(request["today"])
-    return ParseRequest(**request)
+    return msgspec.json.decode((folder / _REQUEST).read_bytes(), type=ParseRequest)
 
 
 @contextmanager
@@ -109,14 +94,4 @@ def read_report(folder: Path) -> FileReport:
     result = decode_json((folder / _RESULT).read_bytes())
     if "error" in result:
         raise _ERRORS[result["error"]](Detail.restore(**result["detail"]), **result["data"])
-    lists = {
-        "columns_read": ColumnRead,
-        "suggestions": ColumnRead,
-        "columns_not_read": NotRead,
-        "sheets_not_read": NotRead,
-        "warnings": FileWarning,
-        "repairs": RepairOffer,
-    }
-    for name, kind in lists.items():
-        result[name] = [kind(**each) for each in result[name]]
-    return FileReport(**result)
+    return msgspec.convert(result, FileReport)
