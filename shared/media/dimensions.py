@@ -1,8 +1,8 @@
 """Check an image's dimensions against the limits by reading only its headers.
 
 A few bytes can declare gigabytes of pixels, which we, browsers, phones and models would decode.
-An imaging library would not do here: it rejects a truncated file without reporting the declared
-size, while other decoders allocate that size.
+Pillow would not do: it misses a GIF's oversized second frame, gives no size for a truncated file
+that other decoders would allocate, and takes seconds over a JPEG of millions of empty blocks.
 """
 
 import re

@@ -1,4 +1,8 @@
-"""Reads a Word file's XML: the body with its text boxes and notes, the headers and the footers."""
+"""Reads a Word file's XML: the body with its text boxes and notes, the headers and the footers.
+
+mammoth would not do: it reads hidden and doubly struck prices as valid, moves the cells of a row
+that starts late into other columns, and drops headers and footers.
+"""
 
 import io
 import re

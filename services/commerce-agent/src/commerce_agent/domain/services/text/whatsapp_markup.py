@@ -1,4 +1,8 @@
-"""Conversion of a model's Markdown to WhatsApp markup."""
+"""Conversion of a model's Markdown to WhatsApp markup.
+
+A Markdown parser would not do, since staff's texts are WhatsApp markup already. markdown-it takes
+"~~~ PROMO ~~~" for the start of a code block, and drops the first line of a monospaced account.
+"""
 
 import html
 import re
