@@ -5,6 +5,8 @@ from typing import Final
 from urllib.parse import quote
 from uuid import UUID
 
+lazy import chardet
+
 MEDIA_PREFIX = "/media/"
 
 _CHATS: Final = "chats"
@@ -30,43 +32,21 @@ _EXTENSIONS: Final = {
     "application/vnd.openxmlformats-officedocument.presentationml.presentation": "pptx",
     "text/plain": "txt",
 }
-_MAGIC_BYTES: Final = (
-    (b"OggS", "audio/ogg"),
-    (b"ID3", "audio/mpeg"),
-    (b"\xff\xfb", "audio/mpeg"),
-    (b"\xff\xf3", "audio/mpeg"),
-    (b"\xff\xf2", "audio/mpeg"),
-    (b"\xff\xf1", "audio/aac"),
-    (b"\xff\xf9", "audio/aac"),
-    (b"#!AMR", "audio/amr"),
-    (b"%PDF-", "application/pdf"),
-)
-_BRANDS: Final = {
-    "image/heic": (b"hei", b"hev", b"mif1", b"msf1"),
-    "image/avif": (b"avi",),
-    "audio/mp4": (b"M4A", b"M4B"),
-    "video/3gpp": (b"3gp",),
-    "video/quicktime": (b"qt  ",),
-    "video/mp4": (b"iso", b"mp4", b"mmp4", b"avc1", b"M4V", b"dash", b"MSNV", b"XAVC", b"FACE"),
+_ALIASES: Final = {
+    "audio/amr-wb": "audio/amr",
+    **dict.fromkeys(("image/heic-sequence", "image/heif", "image/heif-sequence"), "image/heic"),
 }
-"""Formats that share MP4's container, by the start of the major brand in their ``ftyp`` box."""
+_TEXT_ENCODINGS: Final = ("ascii", "utf-8", "utf-8-sig")
+"""Text is served and sent as UTF-8."""
 UNDISPLAYABLE_IMAGES: Final = ("image/heic", "image/avif")
 """WhatsApp does not show these, and the platform does not convert them."""
 _OFFICE: Final = ((b"word/", "docx"), (b"xl/", "xlsx"), (b"ppt/", "pptx"))
-_CONTROLS: Final = bytes(sorted(set(range(32)) - set(b"\t\n\r\f\x1b")))
 
 
 def image_type(data: bytes) -> str | None:
-    """Detect an image's MIME type from its first bytes. Return ``None`` for other files."""
-    if data.startswith(b"\xff\xd8\xff"):
-        return "image/jpeg"
-    if data.startswith(b"\x89PNG\r\n\x1a\n"):
-        return "image/png"
-    if data[:4] == b"RIFF" and data[8:12] == b"WEBP":
-        return "image/webp"
-    if data[:6] in (b"GIF87a", b"GIF89a"):
-        return "image/gif"
-    return None
+    """Detect the MIME type of a JPEG, PNG, WebP or GIF. Return ``None`` for other files."""
+    found = file_type(data)
+    return found if found and kind_of(found) == "image" else None
 
 
 def file_type(data: bytes) -> str | None:
@@ -74,18 +54,13 @@ def file_type(data: bytes) -> str | None:
 
     All text counts as ``text/plain``. Returns ``None`` for programs, archives and unknown types.
     """
-    found = image_type(data) or next(
-        (t for start, t in _MAGIC_BYTES if data.startswith(start)), None
-    )
-    if found is not None:
-        return found
-    if data[:4] == b"RIFF" and data[8:12] == b"WAVE":
-        return "audio/wav"
-    if data[4:8] == b"ftyp":
-        return next((t for t, brands in _BRANDS.items() if data.startswith(brands, 8)), None)
     if data.startswith(b"PK\x03\x04"):
         return _office_type(data)
-    return "text/plain" if _is_text(data) else None
+    found = chardet.detect(data, include_encodings=_TEXT_ENCODINGS, no_match_encoding=None)
+    if found["encoding"]:
+        return "text/plain" if data.strip() else None
+    mimetype = found["mime_type"] or ""
+    return mimetype if mimetype in _EXTENSIONS else _ALIASES.get(mimetype)
 
 
 def is_opus(data: bytes) -> bool:
@@ -136,16 +111,11 @@ def product_image_url(base_url: str, path: str) -> str:
 
 
 def _office_type(data: bytes) -> str | None:
-    """Detect an Office document: a ZIP archive with a folder named after its application."""
+    """Detect an Office document: a ZIP archive with a folder named after its application.
+
+    chardet reads only the first 4 KB of an archive, which a thumbnail can fill.
+    """
     if b"[Content_Types].xml" not in data:
         return None
     extension = next((extension for folder, extension in _OFFICE if folder in data), None)
     return next((kind for kind, known in _EXTENSIONS.items() if known == extension), None)
-
-
-def _is_text(data: bytes) -> bool:
-    try:
-        data.decode()
-    except UnicodeDecodeError:
-        return False
-    return bool(data.strip()) and data.translate(None, _CONTROLS) == data

@@ -1,7 +1,6 @@
 """Runs the jobs of a JSONL file, or other lines, as one batch that can resume."""
 
 import asyncio
-import codecs
 import json
 import math
 import re
@@ -15,6 +14,7 @@ from ai_platform.errors import CommandFailed
 from ai_platform.jobs.batch_sender import BatchSender
 from ai_platform.jobs.client import JobsClient, Json, RequestRejected
 from ai_platform.jobs.journal import LINE_METADATA_KEY, BatchFiles, Line
+from shared.media.encoding import decode_text
 
 DEFAULT_WAITERS = 32
 """Jobs that are waited for at once, each on its own connection."""
@@ -76,14 +76,15 @@ def read_lines(path: Path) -> list[Line]:
 
 
 def _text_lines(path: Path) -> list[str]:
-    """Decode UTF-8, or the UTF-16 that PowerShell's ``>`` writes, without byte-order marks."""
+    """Decode UTF-8, or the UTF-16 that PowerShell's ``>`` writes. JSON allows no code page."""
     data = path.read_bytes()
-    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     try:
-        text = data.decode("utf-16" if is_utf16 else "utf-8")
-    except UnicodeDecodeError as error:
-        number = data.count(b"\n", 0, error.start) + 1
-        raise CommandFailed(f"{path} is not written in UTF-8: see line {number}") from error
+        text, guess = decode_text(data)
+    except ValueError as error:
+        raise CommandFailed(f"{path} is damaged or not text; save it as UTF-8") from error
+    if guess:
+        number = data.decode(errors="replace").partition("\ufffd")[0].count("\n") + 1
+        raise CommandFailed(f"{path} is not written in UTF-8: see line {number}")
     # not splitlines(), which also splits at characters that a JSON string may hold
     return [line.lstrip("\ufeff") for line in re.split(r"\r\n?|\n", text)]
 

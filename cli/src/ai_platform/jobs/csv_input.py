@@ -13,17 +13,15 @@ import typer
 from ai_platform.errors import CommandFailed
 from ai_platform.jobs.client import Json
 from ai_platform.jobs.journal import Line
-from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.table import Record, Table
 from commerce_agent.infrastructure.imports.csv_reader import read_csv
-from commerce_agent.infrastructure.imports.encoding import decode
 from llm_worker.domain.services.template_renderer import (
     InvalidTemplate,
     RenderedTooLong,
     find_placeholders,
     render,
 )
-from shared.kernel.errors import DomainError
+from shared.media.encoding import decode_text
 
 _SEPARATORS = "\t;,|"
 """If several fit, the first wins: headers and cells often hold commas."""
@@ -93,12 +91,11 @@ def _read_table(path: Path, prompt: str | None) -> Table:
 
 
 def _read_text(path: Path) -> str:
-    warnings = Warnings()
     try:
-        text = decode(path.read_bytes(), None, warnings)
-    except DomainError as error:
-        raise CommandFailed(f"{path} cannot be read; save it as CSV UTF-8") from error
-    if warnings.summary():
+        text, guess = decode_text(path.read_bytes())
+    except ValueError as error:
+        raise CommandFailed(f"{path} is damaged or not text; save it as CSV UTF-8") from error
+    if guess:
         typer.echo(f"{path} is not UTF-8. If letters look wrong, save it as CSV UTF-8.", err=True)
     return text
 

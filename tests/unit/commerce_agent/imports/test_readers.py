@@ -37,20 +37,32 @@ def test_a_cell_may_have_line_breaks_and_separators():
 
 
 def test_a_code_fence_padding_and_a_full_stop_do_not_count():
-    parsed = products("```csv\nsku,nama,aktif\nA,Teh\0\0,Ya.\n```\n")
+    parsed = products("```csv\nsku,nama,aktif\nA,Teh\0,Ya.\n```\n")
     assert parsed.values("sku", "name", "on_sale") == [("A", "Teh", True)]
 
 
-def test_one_byte_of_another_encoding_spoils_no_other_row():
-    parsed = products("sku,nama\nA,Café ☕\n".encode() + "B,Crêpe\n".encode("cp1252"))
-    assert parsed.values("name") == ["Café ☕", "Crêpe"]
-    assert "line 3" in parsed.report.warnings[0].detail
+def test_a_guessed_encoding_is_reported_with_the_first_line_that_it_changes():
+    parsed = products("sku,nama\nA,Teh\nB,Café\n".encode() + "C,Crêpe\n".encode("cp1252"))
+    assert "line 3: 'B,CafÃ©'" in parsed.report.warnings[0].detail
+
+
+@pytest.mark.parametrize(
+    ("data", "cause"),
+    [(bytes(range(256)), "not text"), ("sku,nama\nA,Teh".encode("utf-16")[:-1], "damaged")],
+)
+def test_a_binary_or_damaged_file_is_refused_with_the_cause(data, cause):
+    with pytest.raises(UnreadableFile, match=cause):
+        products(data)
 
 
 @pytest.mark.parametrize(
     ("encoding", "name"),
     [
         ("cp1252", "CAFÉ’S crème"),
+        ("cp1252", "Açaí"),
+        ("cp1252", "Kue ½ kg"),
+        ("cp1252", "Loyang 20×20"),
+        ("cp1252", "Kopi – susu"),
         ("utf-16-le", "Café"),
         ("utf-32", "Café"),
         ("cp1251", "Чай чёрный с лимоном и мятой"),
@@ -66,6 +78,7 @@ def test_the_callers_encoding_wins():
     assert products(data, encoding="mac-roman").values("name") == ["Café"]
     with pytest.raises(BadImportOption):
         products(data, encoding="utf-8")
+    assert products("sku,nama\nA,Teh" + "\0" * 30, encoding="utf-8").values("name") == ["Teh"]
 
 
 @pytest.mark.parametrize(

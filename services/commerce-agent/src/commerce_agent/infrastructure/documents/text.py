@@ -1,22 +1,18 @@
 """Decodes a text file, and reads it as HTML, CSV or plain text."""
 
-import codecs
 import re
 from collections import Counter
-from contextlib import suppress
 from typing import Final
 
 from commerce_agent.application.ports.documents import Document
-from commerce_agent.application.ports.imports.sheets import UnreadableFile
-from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.domain.entities.knowledge import ReadWarning
 from commerce_agent.domain.services.knowledge.plain_text import with_tables
 from commerce_agent.domain.services.knowledge.tables import has_digit, is_amount, table_text
 from commerce_agent.domain.value_objects.knowledge import ReadFailure, UnreadableDocument
 from commerce_agent.infrastructure.documents.html import read_html
 from commerce_agent.infrastructure.imports.csv_reader import read_csv
-from commerce_agent.infrastructure.imports.encoding import decode
 from shared.kernel import limits
+from shared.media.encoding import NotText, decode_text
 
 _META_CHARSET: Final = re.compile(rb"<meta[^<>]{0,200}charset\s*=\s*[\"']?([\w-]+)", re.IGNORECASE)
 _PAGE: Final = re.compile(r"<(?:html|body)[\s>]", re.IGNORECASE)
@@ -40,20 +36,14 @@ def read_text(
 
 
 def _decode(content: bytes, charset: str, warnings: set[ReadWarning]) -> str:
-    """Decode as declared, unless the bytes are UTF-8: servers often declare a wrong default."""
     meta = _META_CHARSET.search(content)
-    if not content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) and b"\0" not in content:
-        for name in ("utf-8-sig", charset, meta[1].decode() if meta else ""):
-            with suppress(LookupError, ValueError):
-                # browsers read these two as Windows-1252
-                is_latin = codecs.lookup(name).name in ("iso8859-1", "ascii")
-                return content.decode("cp1252" if is_latin else name).removesuffix("\x1a")
-    guesses = Warnings()
     try:
-        text = decode(content, None, guesses)
-    except UnreadableFile as error:
+        text, guess = decode_text(content, meta[1].decode() if meta and not charset else charset)
+    except NotText as error:
+        raise UnreadableDocument(ReadFailure.UNSUPPORTED) from error
+    except UnicodeDecodeError as error:
         raise UnreadableDocument(ReadFailure.BROKEN) from error
-    if guesses.summary():
+    if guess:
         warnings.add(ReadWarning.UNCLEAR_CHARACTERS)
     return text
 

@@ -4,13 +4,14 @@ import re
 from typing import Final
 
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
+from commerce_agent.application.services.imports.options import BadImportOption
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.table import Table
 from commerce_agent.infrastructure.imports.csv_reader import read_csv
-from commerce_agent.infrastructure.imports.encoding import decode
 from commerce_agent.infrastructure.imports.vcard_reader import read_vcards
 from commerce_agent.infrastructure.imports.workbook_reader import read_workbook
 from shared.kernel.errors import Detail
+from shared.media.encoding import NotText, decode_text, without_padding
 
 COMPOUND_FILE: Final = b"\xd0\xcf\x11\xe0"
 """The start of an .xls file, and of any workbook that has a password."""
@@ -34,11 +35,50 @@ def read_tables(data: bytes, warnings: Warnings, *, encoding: str | None = None)
             raise UnreadableFile(
                 Detail("this file is %(kind)s: save the list as .xlsx or CSV", kind=kind)
             )
-    text = decode(data, encoding, warnings)
+    text = _decode(data, encoding, warnings)
     is_vcard = re.match(r"\s*BEGIN:VCARD", text, re.IGNORECASE)
     return [read_vcards(text) if is_vcard else read_csv(text)]
 
 
 def text_of(data: bytes, encoding: str | None = None) -> str | None:
     """Decode a text file; ``None`` for a workbook. Raises `UnreadableFile`."""
-    return None if data.startswith(_WORKBOOKS) else decode(data, encoding, Warnings())
+    return None if data.startswith(_WORKBOOKS) else _decode(data, encoding, Warnings())
+
+
+def _decode(data: bytes, encoding: str | None, warnings: Warnings) -> str:
+    """Decode with the caller's encoding, else detect one. A guess is reported as a warning."""
+    if encoding:
+        return _decode_as(data, encoding)
+    try:
+        text, guess = decode_text(data)
+    except NotText as error:
+        raise UnreadableFile(
+            "this file is not text, or has control characters: save the list as .xlsx or CSV"
+        ) from error
+    except UnicodeDecodeError as error:
+        raise UnreadableFile(
+            Detail(
+                "the file starts as %(encoding)s but is damaged", encoding=error.encoding.upper()
+            )
+        ) from error
+    if guess and (first := re.search(r"[^\0-\x7f]", text)):
+        line = text.count("\n", 0, first.start())
+        example = text.split("\n", line + 1)[line].strip()[:80]
+        warnings.add(
+            "encoding_guessed",
+            f"text that is not UTF-8 was read as {guess}, first in line {line + 1}: {example!r}. "
+            "If that looks wrong, set the encoding or save the file as CSV UTF-8",
+        )
+    return text
+
+
+def _decode_as(data: bytes, encoding: str) -> str:
+    try:
+        encoding.encode("ascii")  # Python warns of any other name
+        text = data.decode(encoding)
+        text.encode()  # codecs such as unicode_escape can produce lone surrogates
+    except (LookupError, ValueError) as error:
+        raise BadImportOption(
+            Detail("the file is not in the encoding %(encoding)s", encoding=repr(encoding[:40]))
+        ) from error
+    return without_padding(text)

@@ -1,4 +1,8 @@
-"""Read vCard 2.1, 3.0 and 4.0 as a table with one row for each contact."""
+"""Read vCard 2.1, 3.0 and 4.0 as a table with one row for each contact.
+
+vobject would not do: one card that is cut off, or has a damaged photo or letter, fails the whole
+file, and phones export such cards.
+"""
 
 import quopri
 import re
@@ -8,6 +12,7 @@ from typing import Final
 
 from commerce_agent.application.services.imports.table import MAX_COLUMNS, Record, Table
 from shared.kernel.errors import Detail
+from shared.media.encoding import decode_text
 
 _NOT_CLOSED: Final = Detail("this card has no END:VCARD; the file may be cut off")
 _PROPERTY: Final = re.compile(r'(?:[\w-]+\.)?([\w-]+)((?:;(?:"[^"]*"|[^:;"])*)*):(.*)', re.DOTALL)
@@ -105,9 +110,9 @@ def _decode(value: str, parameters: str) -> str:
     data = quopri.decodestring(value.encode())
     charset = re.search(r"CHARSET=([\w-]+)", parameters)
     try:
-        return data.decode(charset[1] if charset else "utf-8")
-    except LookupError, ValueError:
-        return data.decode("cp1252", "replace")
+        return decode_text(data, charset[1] if charset else "cp1252").text
+    except ValueError:  # control characters, for which the row is refused
+        return data.decode(errors="replace")
 
 
 def _unescape(text: str) -> str:
