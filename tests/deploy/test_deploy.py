@@ -222,8 +222,8 @@ def _install(shop: Installation) -> None:
     [photo] = shop.api("POST", f"/products/{product['id']}/images", PICTURE)["images"]
     item = {"product_id": product["id"], "variant_id": product["variants"][0]["id"], "quantity": 1}
     shop.api("PUT", "/payment-methods", {"methods": ["cod"]})
+    shop.api("PUT", "/selling", {"shipping": {"flat_fee": 10_000}})
     order = {"items": [item], "payment_method": "cod"}
-    order["shipping_fee"] = {"amount": 0, "reason": "Free"}
     order["delivery"] = {"method": "shipping", "address": "Jl. Dago No. 5, Bandung 40135"}
     shop.remember(photo=photo, order=order)
 
