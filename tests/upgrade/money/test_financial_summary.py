@@ -35,7 +35,7 @@ async def test_an_earlier_order_counts_on_the_day_of_its_event(postgres):
             shop = await SqlTenantQueries(database).get(tenant)
             days = (date(2026, 3, day) for day in (3, 5))
             queries = SqlSummaryQueries(database)
-            sent, paid = [await queries.sums(shop, Period(e, e), max_debtors=1) for e in days]
+            sent, paid = [await queries.sums(shop, Period(e, e)) for e in days]
     finally:
         await postgres.drop(db)
 
