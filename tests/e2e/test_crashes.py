@@ -88,11 +88,6 @@ async def _answered_once(shop: Shop, waha: FakeWaha) -> None:
     assert await database.fetchval(f"{unanswered} AND direction = 'in'") == 0
 
 
-async def _sends(stack: Stack, state: str) -> bool:
-    count = await stack.database.fetchval("SELECT count(*) FROM sends WHERE state = $1", state)
-    return bool(count)
-
-
 def _tools_run(request: LlmRequest) -> list[str]:
     """The tools whose results this request already carries."""
     return [

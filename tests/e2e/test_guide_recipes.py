@@ -76,7 +76,7 @@ async def test_a_provider_is_added_as_documented_and_answers(tree: Path) -> None
     await _is_in_our_style(steps, tree)
 
 
-@pytest.mark.parametrize("built_in_create", [False, True])
+@pytest.mark.parametrize("built_in_create", [pytest.param(False, marks=pytest.mark.whole), True])
 async def test_that_provider_answers_jobs(
     built_in_create: bool, tree: Path, postgres: PostgresForTests
 ) -> None:

@@ -15,15 +15,22 @@ ANSWER = "Coffee from beans that a civet has eaten."
 REQUEST = {"model": MODEL, "messages": [{"role": "user", "content": "What is kopi luwak?"}]}
 
 
-@pytest_asyncio.fixture(loop_scope="session")
-async def caller(tmp_path, embedded_postgres, llm):
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def shared_stack(tmp_path_factory, embedded_postgres):
+    """Each test has a shop of its own, and starts again what it has killed."""
     async with Stack(
-        tmp_path,
+        tmp_path_factory.mktemp("stack"),
         postgres=embedded_postgres,
         services=("gateway", "llm-worker"),
         settings=KILL_LEASES,
     ) as stack:
-        yield await Caller.of_new_shop(stack, llm)
+        yield stack
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def caller(shared_stack, llm):
+    yield await Caller.of_new_shop(shared_stack, llm)
+    await shared_stack.audit()
 
 
 async def kill_and_restart(stack, service):
