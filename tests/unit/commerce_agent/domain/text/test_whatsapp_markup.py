@@ -16,6 +16,7 @@ from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
         ("__tebal__", "*tebal*"),
         ("_miring_", "_miring_"),
         ("*sudah WhatsApp*", "*sudah WhatsApp*"),
+        ("0812****5678 atau **0813***1234**", "0812****5678 atau *0813***1234*"),
         ("***keduanya***", "*_keduanya_*"),
         ("**a *b* c**", "*a _b_ c*"),
         ("~~lama~~ ~coret~", "~lama~ ~coret~"),

@@ -24,6 +24,8 @@ _LINK = re.compile(
 _AUTOLINK = re.compile(r"<((?:https?://|mailto:)[^\s<>]+)>", re.IGNORECASE)
 _BARE_LINK = re.compile(r"\b(?:https?://|www\.)[^\s<>*~\ue000\ue001]+", re.IGNORECASE)
 _CODE = re.compile(r"(?<!`)(`++)([^`\n]+)\1(?!`)")
+_MASK = re.compile(r"(?<=\d)\*{3,}(?=\d)")
+"""Stars that hide a part of a number, as in 0812****5678."""
 _PROTECTED = re.compile("\ue000(\\d+)\ue001")
 
 _BOLD_ITALIC = re.compile(r"\*\*\*(?=\S)([^*\n]+?)(?<=\S)\*\*\*")
@@ -134,6 +136,7 @@ def _inline(text: str) -> str:
     text = _BARE_LINK.sub(lambda match: keep(match[0]), text)
     text = _TAG.sub(_tag, text)
     text = _ESCAPE.sub(lambda match: keep(match[1]), text)
+    text = _MASK.sub(lambda match: keep(match[0]), text)
     text = _marks(text)
     text = _ENTITY.sub(lambda match: html.unescape(match[0]).replace("\xa0", " "), text)
     for _ in range(len(protected) and 3):  # a link's text may contain protected spans
