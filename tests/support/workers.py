@@ -4,24 +4,14 @@ pytest-xdist would import and collect everything again in each worker, a minute 
 """
 
 import multiprocessing
-from dataclasses import dataclass
 from itertools import groupby
 from multiprocessing.connection import wait
 
 import pytest
 
+from tests.support.servers.ports import WORKER
+
 _FORK = multiprocessing.get_context("fork")
-
-
-@dataclass
-class Worker:
-    """This process's place among those that run tests."""
-
-    number: int = 0
-    count: int = 1
-
-
-WORKER = Worker()
 
 
 def pytest_addoption(parser):

@@ -8,12 +8,23 @@ process has a share of its own.
 import itertools
 import random
 import socket
-
-from tests.support.workers import WORKER
+from dataclasses import dataclass
 
 _ALL = range(10_000, 32_000)
 """Below those that the kernel gives away by itself."""
 _ports = itertools.cycle(random.SystemRandom().sample(_ALL, len(_ALL)))
+
+
+@dataclass
+class Worker:
+    """This process's place among those that run tests."""
+
+    number: int = 0
+    count: int = 1
+
+
+WORKER = Worker()
+"""Set by the plugin in workers.py. It is here because the fakes also run without pytest."""
 
 
 def free_port() -> int:
