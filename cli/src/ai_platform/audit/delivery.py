@@ -13,7 +13,8 @@ RULES = (
                         THEN 'has a quote for another address'
                         ELSE 'charges ' || c.fee || ' for a quote of ' || q.fee END AS detail
             FROM orders o
-            CROSS JOIN jsonb_to_record(o.delivery -> 'quote') AS q (address text, fee bigint)
+            CROSS JOIN jsonb_to_record(nullif(o.delivery -> 'quote', 'null'))
+                AS q (address text, fee bigint)
             CROSS JOIN LATERAL (
                 SELECT coalesce(sum(amount), 0) AS fee
                 FROM jsonb_to_recordset(o.charges) AS charge (kind text, amount bigint)

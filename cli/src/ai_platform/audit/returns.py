@@ -29,7 +29,8 @@ RULES = (
                        coalesce(sum(l.restocked * coalesce(sold.count, 1)) FILTER (
                            WHERE coalesce(sold.sku = v.sku, l.variant_id = v.id)), 0) AS restocked
                 FROM returns r, {_LINES},
-                     jsonb_to_record(l.wanted -> 'pack') AS pack (sku text, count numeric),
+                     jsonb_to_record(nullif(l.wanted -> 'pack', 'null'))
+                         AS pack (sku text, count numeric),
                 LATERAL (
                     SELECT max(pack_sku) AS sku, max(pack_count) AS count FROM order_lines line
                     WHERE tenant_id = r.tenant_id AND order_id = r.order_id
