@@ -10,16 +10,13 @@ from gateway.application.ports.event_stream import StreamCursor
 from gateway.application.services.conversations.live_stream import TransientEvent
 from gateway.interface.console.view import CurrentView
 from gateway.interface.controllers.stream_controller import MAX_STREAM_DURATION, resume_cursor
-from gateway.interface.http.console_session import CurrentSession
 
 router = APIRouter(include_in_schema=False)
 
 
 @router.get("/console/stream", response_class=EventSourceResponse)
 async def stream(
-    session: CurrentSession,
-    view: CurrentView,
-    seen: Annotated[StreamCursor | None, Depends(resume_cursor)],
+    view: CurrentView, seen: Annotated[StreamCursor | None, Depends(resume_cursor)]
 ) -> AsyncIterator[ServerSentEvent]:
     """Send `changed` at once and after each change that the member may see.
 
@@ -27,7 +24,7 @@ async def stream(
     minutes; the page then reconnects.
     """
     async for event in view.services.live.stream_events(
-        session.tenant_id, session.caller, last_cursor=seen, lasting=MAX_STREAM_DURATION
+        view.tenant_id, view.caller, last_cursor=seen, lasting=MAX_STREAM_DURATION
     ):
         if isinstance(event, TransientEvent):
             yield ServerSentEvent(event=event.kind, data={})

@@ -12,6 +12,7 @@ from starlette.responses import Response
 from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.orders.progress import OrderFacts, Progress, progress_of
+from commerce_agent.domain.value_objects.ids import UserId
 from gateway.application.services.setup.sequence import find_step
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Right, Scope
@@ -47,6 +48,10 @@ class View:
     @property
     def caller(self) -> Caller:
         return self.session.caller
+
+    @property
+    def member_id(self) -> UserId:
+        return self.session.session.user_id
 
     @property
     def zone(self) -> ZoneInfo:

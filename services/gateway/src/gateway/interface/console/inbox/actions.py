@@ -20,7 +20,7 @@ from gateway.interface.console.forms import FieldError, done
 from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.sign_in.login import read_form
-from gateway.interface.console.view import CurrentView
+from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import ConversationId
@@ -56,62 +56,47 @@ async def resume_ai(view: CurrentView) -> Response:
 
 
 @router.post("/{conversation_id}/take-over")
-async def take_over(
-    conversation_id: ConversationId, read: CurrentInboxPage, view: CurrentView
-) -> Response:
+async def take_over(conversation_id: ConversationId, view: CurrentView) -> Response:
     await view.helpdesk.conversations.take_over(
-        read.tenant_id, conversation_id, actor=read.view.caller.name, member_id=read.member_id
+        view.tenant_id, conversation_id, actor=view.caller.name, member_id=view.member_id
     )
     return done()
 
 
 @router.post("/{conversation_id}/return-to-ai")
-async def return_to_ai(
-    conversation_id: ConversationId, read: CurrentInboxPage, view: CurrentView
-) -> Response:
+async def return_to_ai(conversation_id: ConversationId, view: CurrentView) -> Response:
     await view.helpdesk.conversations.return_to_ai(
-        read.tenant_id, conversation_id, actor=read.view.caller.name
+        view.tenant_id, conversation_id, actor=view.caller.name
     )
     return done()
 
 
 @router.post("/{conversation_id}/resolve")
-async def resolve(
-    conversation_id: ConversationId, read: CurrentInboxPage, view: CurrentView
-) -> Response:
+async def resolve(conversation_id: ConversationId, view: CurrentView) -> Response:
     """Resolve the conversation, which returns it to the AI."""
-    changes = InboxChanges(status=ConversationStatus.RESOLVED)
-    await view.helpdesk.inbox.change(
-        read.tenant_id, conversation_id, changes, actor=read.view.caller.name
-    )
+    await _change(view, conversation_id, InboxChanges(status=ConversationStatus.RESOLVED))
     return done()
 
 
 @router.post("/{conversation_id}/reopen")
 async def reopen(conversation_id: ConversationId, view: CurrentView) -> Response:
-    changes = InboxChanges(status=ConversationStatus.OPEN)
-    await view.helpdesk.inbox.change(
-        view.tenant_id, conversation_id, changes, actor=view.caller.name
-    )
+    await _change(view, conversation_id, InboxChanges(status=ConversationStatus.OPEN))
     return done()
 
 
 @router.post("/{conversation_id}/snooze")
 async def snooze(
     conversation_id: ConversationId,
-    read: CurrentInboxPage,
     view: CurrentView,
     choice: Annotated[SnoozeChoice, Form()] = SnoozeChoice.REPLY,
     until: Annotated[NaiveDatetime | None, Form()] = None,
 ) -> Response:
     """Snooze the conversation. ``until`` is a custom time, in the shop's time zone."""
-    end = _snooze_end(choice, until, now=utc_now().astimezone(read.view.zone))
+    end = _snooze_end(choice, until, now=utc_now().astimezone(view.zone))
     changes = InboxChanges(
         status=ConversationStatus.SNOOZED, snoozed_until=end and end.astimezone(UTC)
     )
-    await view.helpdesk.inbox.change(
-        read.tenant_id, conversation_id, changes, actor=read.view.caller.name
-    )
+    await _change(view, conversation_id, changes)
     return done()
 
 
@@ -122,9 +107,7 @@ async def assign(
     """Assign the conversation to a member, who replies from then on, or unassign it."""
     member = (await read_form(request)).get("member")
     changes = InboxChanges(assignee=_parse_member_id(member) if member else None, unassign=True)
-    await view.helpdesk.inbox.change(
-        read.tenant_id, conversation_id, changes, actor=read.view.caller.name
-    )
+    await _change(view, conversation_id, changes)
     try:
         await read.conversation(conversation_id)
     except ConversationNotFound:  # an agent who sees only their own chats gave it away
@@ -133,15 +116,14 @@ async def assign(
 
 
 @router.post("/{conversation_id}/seen")
-async def mark_read(
-    conversation_id: ConversationId, read: CurrentInboxPage, view: CurrentView
-) -> Response:
+async def mark_read(conversation_id: ConversationId, view: CurrentView) -> Response:
     """Mark the customer's messages, and a mention of this member, as read."""
-    changes = InboxChanges(read=True, reader=read.member_id)
-    await view.helpdesk.inbox.change(
-        read.tenant_id, conversation_id, changes, actor=read.view.caller.name
-    )
+    await _change(view, conversation_id, InboxChanges(read=True, reader=view.member_id))
     return done()
+
+
+async def _change(view: View, chat_id: ConversationId, changes: InboxChanges) -> None:
+    await view.helpdesk.inbox.change(view.tenant_id, chat_id, changes, actor=view.caller.name)
 
 
 def _snooze_end(choice: SnoozeChoice, custom: datetime | None, *, now: datetime) -> datetime | None:

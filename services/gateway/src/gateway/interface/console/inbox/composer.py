@@ -15,7 +15,6 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.sign_in.login import read_form
 from gateway.interface.console.view import CurrentView
 from gateway.interface.formatting.placeholders import STAFF_TEXTS
-from gateway.interface.http.console_session import CurrentSession
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId
@@ -36,13 +35,13 @@ async def send_message_or_note(
 ) -> Response:
     """Send a staff reply, which takes over from the AI, or with ``as=note`` an internal note."""
     form = await read_form(request)
-    tenant_id = read.tenant_id
+    tenant_id = view.tenant_id
     text = form.get("text", "")
-    actor = read.view.caller.name
+    actor = view.caller.name
     if form.get("as") == "note":
         await view.helpdesk.inbox.write_note(tenant_id, conversation_id, text, actor=actor)
         # The note may have begun as a reply, whose draft would come back as one.
-        await view.helpdesk.inbox.keep_draft(tenant_id, conversation_id, read.member_id, "")
+        await view.helpdesk.inbox.keep_draft(tenant_id, conversation_id, view.member_id, "")
         return done()
     # The messenger would fail it. Refusing now keeps the text in the composer.
     if not (await read.window(await read.conversation(conversation_id))).is_open:
@@ -54,7 +53,7 @@ async def send_message_or_note(
             text,
             actor=actor,
             reply_to=x_reply_to or None,
-            member_id=read.member_id,
+            member_id=view.member_id,
         )
     except ReplyIncomplete as error:
         raise FieldError("text", _missing_values(error)) from error
@@ -63,17 +62,13 @@ async def send_message_or_note(
 
 @router.post("/{conversation_id}/messages/{message_id}/again")
 async def resend_message(
-    request: Request,
-    conversation_id: ConversationId,
-    message_id: UUID,
-    read: CurrentInboxPage,
-    view: CurrentView,
+    request: Request, conversation_id: ConversationId, message_id: UUID, view: CurrentView
 ) -> Response:
     """Resend a message that was not delivered."""
     text = (await read_form(request)).get("text", "")
-    actor = read.view.caller.name
+    actor = view.caller.name
     await view.helpdesk.chat_files.send_again(
-        read.tenant_id, conversation_id, message_id, text, actor=actor
+        view.tenant_id, conversation_id, message_id, text, actor=actor
     )
     return done()
 
@@ -82,7 +77,6 @@ async def resend_message(
 async def send_file(
     request: Request,
     conversation_id: ConversationId,
-    read: CurrentInboxPage,
     view: CurrentView,
     x_file_name: Annotated[str, Header(max_length=limits.URL)] = "",
     x_caption: Annotated[str, Header(max_length=limits.RAW_TEXT)] = "",
@@ -93,27 +87,27 @@ async def send_file(
     The name and caption come URL-encoded in headers, because headers are not logged.
     """
     await view.helpdesk.chat_files.send(
-        read.tenant_id,
+        view.tenant_id,
         conversation_id,
         await request.body(),
         name=unquote(x_file_name),
         text=unquote(x_caption),
         reply_to=x_reply_to or None,
-        actor=read.view.caller.name,
-        member_id=read.member_id,
+        actor=view.caller.name,
+        member_id=view.member_id,
     )
     return done()
 
 
 @router.put("/{conversation_id}/draft")
 async def save_draft(
-    request: Request, conversation_id: ConversationId, session: CurrentSession, view: CurrentView
+    request: Request, conversation_id: ConversationId, view: CurrentView
 ) -> Response:
     """Save the member's reply draft."""
     text = (await read_form(request)).get("text", "")
-    me = session.session.user_id
-    await view.helpdesk.inbox.keep_draft(session.tenant_id, conversation_id, me, text)
-    await view.services.presence.notify_draft_saved(session.tenant_id, conversation_id, me)
+    me = view.member_id
+    await view.helpdesk.inbox.keep_draft(view.tenant_id, conversation_id, me, text)
+    await view.services.presence.notify_draft_saved(view.tenant_id, conversation_id, me)
     return Response(status_code=204)
 
 

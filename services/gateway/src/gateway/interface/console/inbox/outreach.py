@@ -45,12 +45,7 @@ async def start_chat(view: CurrentView, form: Annotated[NewChatForm, Form()]) ->
         errors_on("text", NothingToSend),
     ):
         conversation_id, _sent = await view.helpdesk.outreach.start_chat(
-            view.tenant_id,
-            phone=form.phone,
-            text=form.text,
-            name=form.name,
-            channel_id=form.channel_id,
-            sender=view.caller,
+            view.tenant_id, sender=view.caller, **dict(form)
         )
     return done(go_to=f"/console/inbox/{conversation_id}")
 

@@ -7,16 +7,16 @@ from fastapi import Form, Request, Response
 from pydantic import Field
 
 from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken
-from commerce_agent.domain.entities.ticket import IllegalTicketTransition, TicketDraft, TicketLinks
+from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks
 from commerce_agent.domain.value_objects.customers.phone import BadPhone
 from commerce_agent.domain.value_objects.ids import LabelId, TicketId
 from commerce_agent.domain.value_objects.text import tidy_line
-from commerce_agent.domain.value_objects.ticket_status import TicketStatus
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.sign_in.login import read_form
+from gateway.interface.console.tickets.pages import change_status
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
@@ -47,8 +47,8 @@ async def customer_dialog(
     conversation_id: ConversationId, read: CurrentInboxPage, view: CurrentView
 ) -> Response:
     conversation = await read.conversation(conversation_id)
-    customer = await view.services.customer_queries.get(read.tenant_id, conversation.customer_id)
-    return read.view.fragment("console/inbox/_edit_customer.html", customer=customer)
+    customer = await view.services.customer_queries.get(view.tenant_id, conversation.customer_id)
+    return view.fragment("console/inbox/_edit_customer.html", customer=customer)
 
 
 @router.post("/{conversation_id}/customer")
@@ -58,17 +58,13 @@ async def edit_customer(
     view: CurrentView,
     form: Annotated[CustomerForm, Form()],
 ) -> Response:
-    read.view.require(Scope.CUSTOMERS_WRITE)
+    view.require(Scope.CUSTOMERS_WRITE)
     conversation = await read.conversation(conversation_id)
     with errors_on("phone", BadPhone, PhoneTaken, PhoneRequired):
         await view.helpdesk.customers.update(
-            read.tenant_id,
+            view.tenant_id,
             conversation.customer_id,
-            name=form.name,
-            phone=form.phone,
-            address=form.address,
-            language=form.language,
-            note=form.note,
+            **form.model_dump(exclude={"version"}),
             expected_version=form.version,
         )
     return done(_("Customer saved."))
@@ -81,44 +77,40 @@ async def set_blocked(
     view: CurrentView,
     blocked: Annotated[bool, Form()] = True,
 ) -> Response:
-    read.view.require(Scope.CUSTOMERS_WRITE)
+    view.require(Scope.CUSTOMERS_WRITE)
     conversation = await read.conversation(conversation_id)
-    await view.helpdesk.customers.update(read.tenant_id, conversation.customer_id, blocked=blocked)
+    await view.helpdesk.customers.update(view.tenant_id, conversation.customer_id, blocked=blocked)
     return done(_("Customer blocked.") if blocked else _("Customer unblocked."))
 
 
 @router.post("/{conversation_id}/labels/{label_id}")
 async def add_label(
-    conversation_id: ConversationId, label_id: LabelId, read: CurrentInboxPage, view: CurrentView
+    conversation_id: ConversationId, label_id: LabelId, view: CurrentView
 ) -> Response:
-    read.view.require(Scope.CONVERSATIONS_WRITE)
+    view.require(Scope.CONVERSATIONS_WRITE)
     await view.helpdesk.labels.apply(
-        read.tenant_id, [conversation_id], [label_id], actor=read.view.caller.name
+        view.tenant_id, [conversation_id], [label_id], actor=view.caller.name
     )
     return done()
 
 
 @router.delete("/{conversation_id}/labels/{label_id}")
 async def remove_label(
-    conversation_id: ConversationId, label_id: LabelId, read: CurrentInboxPage, view: CurrentView
+    conversation_id: ConversationId, label_id: LabelId, view: CurrentView
 ) -> Response:
-    read.view.require(Scope.CONVERSATIONS_WRITE)
+    view.require(Scope.CONVERSATIONS_WRITE)
     await view.helpdesk.labels.remove(
-        read.tenant_id, conversation_id, label_id, actor=read.view.caller.name
+        view.tenant_id, conversation_id, label_id, actor=view.caller.name
     )
     return done()
 
 
 @router.post("/{conversation_id}/messages/{message_id}/ticket")
 async def open_ticket(
-    request: Request,
-    conversation_id: ConversationId,
-    message_id: UUID,
-    read: CurrentInboxPage,
-    view: CurrentView,
+    request: Request, conversation_id: ConversationId, message_id: UUID, view: CurrentView
 ) -> Response:
     """Create a ticket from a message. Idempotent: a message gets at most one ticket."""
-    read.view.require(Scope.TICKETS_WRITE)
+    view.require(Scope.TICKETS_WRITE)
     text = (await read_form(request)).get("text", "")
     draft = TicketDraft(
         subject=tidy_line(text.strip().partition("\n")[0], max_length=_MAX_SUBJECT_LENGTH),
@@ -126,23 +118,12 @@ async def open_ticket(
         links=TicketLinks(conversation_id=conversation_id),
         source_key=f"message {message_id}",
     )
-    await view.helpdesk.tickets.open(read.tenant_id, draft, actor=read.view.caller.name)
+    await view.helpdesk.tickets.open(view.tenant_id, draft, actor=view.caller.name)
     return done(_("This message now has a ticket."))
 
 
 @router.post("/{conversation_id}/tickets/{ticket_id}/status")
 async def move_ticket(
-    request: Request,
-    conversation_id: ConversationId,
-    ticket_id: TicketId,
-    read: CurrentInboxPage,
-    view: CurrentView,
+    conversation_id: ConversationId, ticket_id: TicketId, view: CurrentView
 ) -> Response:
-    read.view.require(Scope.TICKETS_WRITE)
-    status = (await read_form(request)).get("status", "")
-    if status not in tuple(TicketStatus):
-        raise IllegalTicketTransition
-    await view.helpdesk.tickets.move(
-        read.tenant_id, ticket_id, TicketStatus(status), actor=read.view.caller.name
-    )
-    return done()
+    return await change_status(view, ticket_id)

@@ -10,7 +10,6 @@ from gateway.interface.console.inbox.filters import PAGE_SIZE, PageSize
 from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
-from gateway.interface.http.console_session import CurrentSession
 from gateway.interface.http.files import file_response
 from gateway.interface.pages import page
 from gateway.interface.schemas.common import Cursor, Moment
@@ -63,10 +62,10 @@ async def messages_fragment(
 
 @router.get("/{conversation_id}/messages/{message_id}/why")
 async def reply_trace_fragment(
-    conversation_id: ConversationId, message_id: UUID, session: CurrentSession, view: CurrentView
+    conversation_id: ConversationId, message_id: UUID, view: CurrentView
 ) -> Response:
     """Render the trace of an AI reply: its input, tool calls and tool results."""
-    turn = await view.helpdesk.explanations.get_turn(session.tenant_id, conversation_id, message_id)
+    turn = await view.helpdesk.explanations.get_turn(view.tenant_id, conversation_id, message_id)
     return page("console/inbox/_why.html", turn=turn)
 
 
@@ -74,10 +73,9 @@ async def reply_trace_fragment(
 async def download_file(
     conversation_id: ConversationId,
     message_id: UUID,
-    session: CurrentSession,
     view: CurrentView,
     range: Annotated[str | None, Header(max_length=limits.HEADER)] = None,
 ) -> Response:
     """Serve a message's attachment."""
-    attachment = await view.helpdesk.chat_files.get(session.tenant_id, conversation_id, message_id)
+    attachment = await view.helpdesk.chat_files.get(view.tenant_id, conversation_id, message_id)
     return file_response(attachment.data, attachment.mimetype, attachment.filename, wanted=range)

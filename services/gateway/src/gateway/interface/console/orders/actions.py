@@ -79,12 +79,7 @@ async def cancel(
         view.require(Scope.PAYMENTS_RECORD)
     with errors_on("reason", BadText):
         order = await view.services.orders.cancel(
-            view.tenant_id,
-            order_id,
-            actor=view.caller.name,
-            reason=form.reason,
-            notify=form.notify,
-            keep_deposit=form.keep_deposit,
+            view.tenant_id, order_id, actor=view.caller.name, **dict(form)
         )
     if order.status.is_final:
         return done(_("The order is cancelled."))

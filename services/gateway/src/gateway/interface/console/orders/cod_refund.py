@@ -6,19 +6,17 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.services.payments.refunds import RefundRequest
-from commerce_agent.domain.entities.payment import BadRefund
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FieldError, done, parse_money
-from gateway.interface.console.orders.payments import RefundWayForm
+from gateway.interface.console.forms import done, parse_money
+from gateway.interface.console.orders.payments import RefundWayForm, refundable_amount
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.formatting.values import money
 from gateway.interface.i18n.translations import _
 from shared.kernel import limits
-from shared.kernel.money import Money
 
 router = console_router("/console/orders/{order_id:uuid}/refund", Scope.ORDERS_WRITE)
 
@@ -55,12 +53,8 @@ async def refund(
         method=form.method,
         paid_from=form.paid_from,
     )
-    try:
+    with refundable_amount(order.currency):
         await view.services.payments.refund_order(
             view.tenant_id, order_id, request, expected_paid=form.paid
         )
-    except BadRefund as error:
-        left = money(Money(int(str(error.data["left"])), order.currency))
-        message = _("Enter more than zero and at most %(amount)s.", amount=left)
-        raise FieldError("amount", message) from error
     return done(_("%(amount)s is refunded.", amount=money(amount)))

@@ -225,13 +225,7 @@ async def take_back(
         view.require(Scope.PAYMENTS_RECORD)
     with errors_on("reason", BadText):
         await view.services.cash_orders.take_back(
-            view.tenant_id,
-            order_id,
-            actor=view.caller.name,
-            reason=form.reason,
-            notify=form.notify,
-            keep_deposit=form.keep_deposit,
-            restock=form.restock,
+            view.tenant_id, order_id, actor=view.caller.name, **dict(form)
         )
     if not form.restock:
         return done(_("The order is cancelled, and its items count as lost."))

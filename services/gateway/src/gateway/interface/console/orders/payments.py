@@ -1,5 +1,7 @@
 """The payments page, refunds, and the actions that a money ticket offers."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import partial
 from typing import Annotated, Any, Final, Literal
 
@@ -60,13 +62,36 @@ class RefundWayForm(FormModel):
         return self.way if self.by_hand and self.way and not self.method else None
 
 
-class RefundForm(RefundWayForm):
-    amount: str = Field(max_length=limits.AMOUNT)
+class PaymentRefundForm(RefundWayForm):
     reason: str = Field(default="", max_length=limits.REASON)
     restock: bool | None = None
     order: OrderId | None = None
     refunded: int | None = None
     """The refunded total when the form was drawn, so that a double tap refunds once."""
+
+    async def refund(self, view: View, payment_id: PaymentId, **what: Any) -> Payment:
+        """Refund the ``amount`` or the ``items``. Raises `FieldError` if the provider refuses."""
+        try:
+            return await view.services.payments.refund(
+                view.tenant_id,
+                payment_id,
+                reason=self.reason,
+                actor=view.caller.name,
+                by_hand=self.by_hand,
+                expected_refunded=self.refunded,
+                restock=self.restock,
+                order_id=self.order,
+                method=self.method,
+                paid_from=self.paid_from,
+                **what,
+            )
+        except (ProviderRefused, AccountRefused) as error:
+            message = _("The payment provider cannot refund this. Send the money yourself instead.")
+            raise FieldError("by_hand", message) from error
+
+
+class RefundForm(PaymentRefundForm):
+    amount: str = Field(max_length=limits.AMOUNT)
 
 
 @router.get("")
@@ -161,27 +186,8 @@ async def refund(
     _require_refund(view)
     balance = (await view.services.payment_queries.get(view.tenant_id, payment_id)).balance
     amount = parse_money("amount", form.amount, balance.currency)
-    try:
-        payment = await view.services.payments.refund(
-            view.tenant_id,
-            payment_id,
-            amount=amount.amount,
-            reason=form.reason,
-            actor=view.caller.name,
-            by_hand=form.by_hand,
-            expected_refunded=form.refunded,
-            restock=form.restock,
-            order_id=form.order,
-            method=form.method,
-            paid_from=form.paid_from,
-        )
-    except BadRefund as error:
-        left = money(Money(int(str(error.data["left"])), balance.currency))
-        message = _("Enter more than zero and at most %(amount)s.", amount=left)
-        raise FieldError("amount", message) from error
-    except (ProviderRefused, AccountRefused) as error:
-        message = _("The payment provider cannot refund this. Send the money yourself instead.")
-        raise FieldError("by_hand", message) from error
+    with refundable_amount(balance.currency):
+        payment = await form.refund(view, payment_id, amount=amount.amount)
     if payment.refund_due is not None:
         return done(_("The payment provider is processing the refund."))
     return done(_("%(amount)s is refunded.", amount=money(amount)))
@@ -192,6 +198,17 @@ async def check(view: CurrentView, payment_id: PaymentId) -> Response:
     view.require(Scope.ORDERS_WRITE)
     await view.services.payments.check(view.tenant_id, payment_id)
     return done(_("Checked with the payment provider."))
+
+
+@contextmanager
+def refundable_amount(currency: str) -> Iterator[None]:
+    """Show a `BadRefund` beside the amount, with the most that can be refunded."""
+    try:
+        yield
+    except BadRefund as error:
+        left = money(Money(int(str(error.data["left"])), currency))
+        message = _("Enter more than zero and at most %(amount)s.", amount=left)
+        raise FieldError("amount", message) from error
 
 
 def _require_refund(view: View) -> None:

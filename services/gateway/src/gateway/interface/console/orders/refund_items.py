@@ -7,7 +7,6 @@ from uuid import UUID
 from fastapi import Form, Query, Response
 from pydantic import Field
 
-from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
 from commerce_agent.application.services.payments.refunds import split_refund
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.orders.basket import MAX_LINES
@@ -18,29 +17,23 @@ from commerce_agent.domain.value_objects.ids import LineId, OrderId, PaymentId
 from commerce_agent.domain.value_objects.pricing import RefundItems
 from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FieldError, done
-from gateway.interface.console.orders.payments import RefundWayForm
+from gateway.interface.console.forms import done
+from gateway.interface.console.orders.payments import PaymentRefundForm
 from gateway.interface.console.orders.quantities import TypedQuantity, steps_by_line
 from gateway.interface.console.orders.recording import account_names
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
-from shared.kernel import limits
 from shared.kernel.exact import Exact
 
 router = console_router("/console/payments/{payment_id:uuid}/refund-items", Scope.ORDERS_WRITE)
 
 
-class RefundItemsForm(RefundWayForm):
-    order: OrderId | None = None
+class RefundItemsForm(PaymentRefundForm):
     line: list[LineId] = Field(default=[], max_length=MAX_LINES)
     units: list[TypedQuantity] = []
     shipping: bool = False
     fees: bool = False
-    reason: str = Field(default="", max_length=limits.REASON)
-    restock: bool | None = None
-    refunded: int | None = None
-    """The refunded total when the form was drawn, so that a double tap refunds once."""
 
     def items(self, ordered: Sequence[OrderLine] = ()) -> RefundItems:
         """Read the quantities in the units of the order's lines. Raises `FieldError`."""
@@ -95,23 +88,7 @@ async def refund_items(
     view: CurrentView, payment_id: PaymentId, form: Annotated[RefundItemsForm, Form()]
 ) -> Response:
     _payment, order = await _load(view, payment_id, form.order)
-    try:
-        payment = await view.services.payments.refund(
-            view.tenant_id,
-            payment_id,
-            items=form.items(order.lines),
-            reason=form.reason,
-            actor=view.caller.name,
-            by_hand=form.by_hand,
-            expected_refunded=form.refunded,
-            restock=form.restock,
-            order_id=form.order,
-            method=form.method,
-            paid_from=form.paid_from,
-        )
-    except (ProviderRefused, AccountRefused) as error:
-        message = _("The payment provider cannot refund this. Send the money yourself instead.")
-        raise FieldError("by_hand", message) from error
+    payment = await form.refund(view, payment_id, items=form.items(order.lines))
     if payment.refund_due is not None:
         return done(_("The payment provider is processing the refund."))
     return done(_("The items are refunded."))

@@ -15,6 +15,7 @@ from commerce_agent.domain.value_objects import custom_tool
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.settings.webhooks import secret_dialog
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import N_, _
 from gateway.interface.schemas.custom_tools import CustomToolBody, TimeoutSeconds, ToolTrialResponse
@@ -85,7 +86,7 @@ async def create_tool(view: CurrentView, form: Annotated[ToolForm, Form()]) -> R
             view.tenant_id, form.body().definition(), auth_value=form.auth_value
         )
     hint = _("The receiving program uses it to check that a call comes from your shop.")
-    return _secret_dialog(view, secret, hint)
+    return secret_dialog(view, secret, hint)
 
 
 @router.get("/{tool_id}")
@@ -129,7 +130,7 @@ async def try_tool(
 @router.post("/{tool_id}/secret")
 async def rotate_tool_secret(view: CurrentView, tool_id: UUID) -> Response:
     secret, _tool = await view.services.custom_tools.rotate_secret(view.tenant_id, tool_id)
-    return _secret_dialog(view, secret, _("The old secret stays valid for one more day."))
+    return secret_dialog(view, secret, _("The old secret stays valid for one more day."))
 
 
 @router.post("/{tool_id}/delete")
@@ -172,8 +173,3 @@ def _json_object(field: str, text: str) -> dict[str, Any]:
 
 def _comma_separated(text: str) -> list[str]:
     return [part.strip() for part in text.split(",") if part.strip()]
-
-
-def _secret_dialog(view: CurrentView, secret: str, hint: str) -> Response:
-    title = _("Signing secret")
-    return view.secret("console/settings/secret.html", title=title, secret=secret, hint=hint)

@@ -55,7 +55,7 @@ async def create_endpoint(view: CurrentView, form: Annotated[EndpointForm, Form(
             view.tenant_id, url=form.url, events=form.chosen_events(), description=form.description
         )
     hint = _("The receiving program uses it to check that a webhook comes from your shop.")
-    return _secret_dialog(view, secret, hint)
+    return secret_dialog(view, secret, hint)
 
 
 @router.post("/deliveries/{delivery_id}/retry")
@@ -111,7 +111,7 @@ async def rotate_secret(view: CurrentView, endpoint_id: UUID) -> Response:
     secret, _endpoint = await view.services.webhook_endpoints.rotate_secret(
         view.tenant_id, endpoint_id
     )
-    return _secret_dialog(view, secret, _("The old secret stays valid for one more day."))
+    return secret_dialog(view, secret, _("The old secret stays valid for one more day."))
 
 
 @router.post("/{endpoint_id}/ping")
@@ -143,6 +143,6 @@ def _endpoint_dialog(view: CurrentView, endpoint: EndpointRow | None) -> Respons
     )
 
 
-def _secret_dialog(view: CurrentView, secret: str, hint: str) -> Response:
+def secret_dialog(view: CurrentView, secret: str, hint: str) -> Response:
     title = _("Signing secret")
     return view.secret("console/settings/secret.html", title=title, secret=secret, hint=hint)
