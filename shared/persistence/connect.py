@@ -5,8 +5,8 @@ URL means the same everywhere.
 """
 
 import os
-from collections.abc import Mapping
-from contextlib import AsyncExitStack
+from collections.abc import AsyncIterator, Mapping
+from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
 from typing import Any, Final
 
@@ -114,6 +114,16 @@ async def connect(
             connection.terminate()
             raise
     return connection
+
+
+@asynccontextmanager
+async def connected(url: str, **options: Any) -> AsyncIterator[asyncpg.Connection]:
+    """Hold a connection from `connect` for one block."""
+    connection = await connect(url, **options)
+    try:
+        yield connection
+    finally:
+        await connection.close()
 
 
 def create_engine(

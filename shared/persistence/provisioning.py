@@ -8,7 +8,7 @@ from typing import Final
 import asyncpg
 
 from shared.kernel.errors import Forbidden, Invalid
-from shared.persistence.connect import connect, parse_url, quote_name
+from shared.persistence.connect import connect, connected, parse_url, quote_name
 from shared.persistence.roles import OWNER, RUNTIME, SYSTEM_ROLES, create_database, create_roles
 
 MIN_SERVER_VERSION: Final = 15
@@ -74,12 +74,9 @@ async def provision(
 
 async def enable_pgvector(database_url: str) -> None:
     """Create the pgvector extension, if the server has it and the role may. It is optional."""
-    database = await connect(database_url, timeout=30)
-    try:
+    async with connected(database_url, timeout=30) as database:
         with suppress(asyncpg.PostgresError):
             await database.execute("CREATE EXTENSION IF NOT EXISTS vector")
-    finally:
-        await database.close()
 
 
 def role_url(admin_url: str, database: str, role: str, password: str | None) -> str:
@@ -128,8 +125,7 @@ async def _create_database(admin: asyncpg.Connection, name: str) -> None:
 
 async def _grant_access(url: str, database: str) -> None:
     """Grant the platform's roles access to a database or schema that the provider owns."""
-    admin = await connect(url, timeout=30)
-    try:
+    async with connected(url, timeout=30) as admin:
         await admin.execute(
             f"GRANT CONNECT, TEMPORARY ON DATABASE {quote_name(database)} TO {OWNER}, {RUNTIME}"
         )
@@ -141,5 +137,3 @@ async def _grant_access(url: str, database: str) -> None:
                 f"The database {database} belongs to another role. Choose another name, or "
                 "connect as its owner"
             )
-    finally:
-        await admin.close()

@@ -12,7 +12,7 @@ from ai_platform.audit.audit import RULES, audit_database
 from ai_platform.audit.rules import Violation
 from ai_platform.errors import CommandFailed, root_cause
 from ai_platform.terminal import new_console
-from shared.persistence.connect import connect
+from shared.persistence.connect import connected
 
 _MAX_SHOWN = 100
 SEES_ALL = """
@@ -78,11 +78,8 @@ async def run_audit(owner_url: str, tenant: str | None) -> Report:
         CommandFailed: the role is not the owner, the tenant is unknown, or the connection fails.
     """
     try:
-        connection = await connect(owner_url, timeout=10)
-        try:
+        async with connected(owner_url, timeout=10) as connection:
             return await _audit(connection, tenant)
-        finally:
-            await connection.close()
     except (asyncpg.UndefinedColumnError, asyncpg.UndefinedTableError) as error:
         raise CommandFailed("The schema is not the newest: run ai-platform migrate") from error
     except (asyncpg.PostgresError, OSError, TimeoutError) as error:

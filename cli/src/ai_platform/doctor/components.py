@@ -25,7 +25,7 @@ from shared.config.settings import (
 )
 from shared.kernel.errors import Unavailable
 from shared.media.open import open_media
-from shared.persistence.connect import UnusableDatabaseUrl, connect
+from shared.persistence.connect import UnusableDatabaseUrl, connected
 from shared.persistence.database import DatabaseUnavailable, open_database
 from shared.persistence.provisioning import HAS_PGVECTOR
 from shared.security.crypto import WeakKey
@@ -80,11 +80,8 @@ _TIMEOUT_SECONDS = 60
 async def check_search(database_url: str, settings: EmbeddingSettings) -> Finding:
     """Say whether search is hybrid or by words only, and why. Either way the platform works."""
     try:
-        database = await connect(database_url, timeout=5)
-        try:
+        async with connected(database_url, timeout=5) as database:
             has_pgvector = await database.fetchval(HAS_PGVECTOR)
-        finally:
-            await database.close()
     except OSError, UnusableDatabaseUrl, asyncpg.PostgresError, asyncpg.InterfaceError:
         return note(_SEARCH_SUBJECT, "was not checked, because the database does not connect")
     if not has_pgvector:

@@ -18,7 +18,7 @@ from ai_platform.embedded.options import local_url
 from ai_platform.errors import root_cause
 from shared.config.settings import DatabaseSettings, HttpSettings, WahaSettings
 from shared.kernel.errors import DomainError
-from shared.persistence.connect import UnusableDatabaseUrl, connect
+from shared.persistence.connect import UnusableDatabaseUrl, connected
 from shared.persistence.database import UnsafeRole, open_database
 from shared.persistence.revision import NEWEST
 from shared.persistence.roles import RUNTIME, SYSTEM_ROLES
@@ -154,8 +154,5 @@ def check_keys(master_key: str | None, pepper: str | None) -> Finding:
 
 async def _fetch_value(url: str, sql: str, *arguments: object) -> object:
     async with asyncio.timeout(_TIMEOUT.total_seconds()):
-        connection = await connect(url)
-        try:
+        async with connected(url) as connection:
             return await connection.fetchval(sql, *arguments)
-        finally:
-            await connection.close()

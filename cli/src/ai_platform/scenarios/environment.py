@@ -7,7 +7,7 @@ workers: `settle` runs all due tasks and returns.
 import asyncio
 import random
 from collections.abc import AsyncIterator, Mapping
-from contextlib import asynccontextmanager
+from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
@@ -53,7 +53,7 @@ from shared.kernel.tasks import Claim, ClaimLost, Queue
 from shared.media.folder import MediaFolder
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Postpone, Route
-from shared.persistence.connect import connect
+from shared.persistence.connect import connected
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing, new_secret_key
 from shared.security.outbound import safe_transport
@@ -219,14 +219,9 @@ async def _open_media() -> AsyncIterator[Path]:
         yield Path(folder)
 
 
-@asynccontextmanager
-async def _open_owner(database: DatabaseSettings) -> AsyncIterator[asyncpg.Connection]:
+def _open_owner(database: DatabaseSettings) -> AbstractAsyncContextManager[asyncpg.Connection]:
     assert database.database_migration_url is not None, "its owner moves the clock"
-    connection = await connect(database.database_migration_url.get_secret_value())
-    try:
-        yield connection
-    finally:
-        await connection.close()
+    return connected(database.database_migration_url.get_secret_value())
 
 
 async def _skip_sleep(_: float) -> None:

@@ -19,7 +19,7 @@ from ai_platform.scenarios.exam.endings import Ending, Verdict
 from ai_platform.scenarios.exam.play import CaseResult, play_case
 from ai_platform.scenarios.exam.report import ExamReport
 from ai_platform.scenarios.run import database_settings
-from shared.persistence.connect import connect
+from shared.persistence.connect import connected
 from shared.persistence.roles import OWNER
 
 log = structlog.get_logger()
@@ -64,11 +64,8 @@ async def run_cases(
 async def _open_copy(
     postgres: EmbeddedPostgres, name: str, candidate: Candidate
 ) -> AsyncIterator[ScenarioEnvironment]:
-    connection = await connect(postgres.url(SUPERUSER, "postgres"))
-    try:
+    async with connected(postgres.url(SUPERUSER, "postgres")) as connection:
         await connection.execute(f"DROP DATABASE IF EXISTS {name} WITH (FORCE)")
         await connection.execute(f"CREATE DATABASE {name} TEMPLATE {DATABASE} OWNER {OWNER}")
-    finally:
-        await connection.close()
     async with open_environment(database_settings(postgres, name), candidate.call_timeout) as stage:
         yield stage
