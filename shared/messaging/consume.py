@@ -5,6 +5,7 @@ import random
 import time
 import traceback
 from collections.abc import Awaitable, Callable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import timedelta
 from functools import cache
 from uuid import UUID
@@ -77,29 +78,25 @@ async def consume(
             group.create_task(worker.run(), name=f"consume {name.value}")
 
 
+@dataclass(eq=False)
 class _Worker:
     """Consumer of one queue: runs handlers, renews their leases and records the outcomes."""
 
-    def __init__(
-        self,
-        queue: TaskQueue,
-        name: Queue,
-        routes: Mapping[str, Route],
-        stop: asyncio.Event,
-        settings: QueueSettings,
-        rng: random.Random,
-    ) -> None:
-        self._queue = queue
-        self._name = name
-        self._routes = routes
-        self._stop = stop
-        self._settings = settings
-        self._rng = rng
+    queue: TaskQueue
+    name: Queue
+    routes: Mapping[str, Route]
+    stop: asyncio.Event
+    settings: QueueSettings
+    rng: random.Random
+
+    def __post_init__(self) -> None:
         self._running: dict[asyncio.Task[None], Claim] = {}
-        self._slots = BackgroundSlots(routes)
-        self._background = queue.split_off(name, self._slots.kinds) if self._slots.kinds else None
+        self._slots = BackgroundSlots(self.routes)
+        self._background = (
+            self.queue.split_off(self.name, self._slots.kinds) if self._slots.kinds else None
+        )
         self._freed = asyncio.Event()
-        self._poll = min(settings.queue_poll_seconds, BEAT_INTERVAL)
+        self._poll = min(self.settings.queue_poll_seconds, BEAT_INTERVAL)
         self._is_working = asyncio.Event()
         """Set by each pass of the loop that could claim, or that found all slots busy."""
 
@@ -108,10 +105,10 @@ class _Worker:
         return len(self._running) - len(self._slots)
 
     async def run(self) -> None:
-        stopped = asyncio.create_task(self._stop.wait())
+        stopped = asyncio.create_task(self.stop.wait())
         stopped.add_done_callback(lambda _: self._freed.set())
         renewing = asyncio.create_task(self._renew_leases())
-        beating = asyncio.create_task(self._beat(), name=f"heartbeat-{self._name.value}")
+        beating = asyncio.create_task(self._beat(), name=f"heartbeat-{self.name.value}")
         try:
             async with asyncio.TaskGroup() as loops:
                 if background := self._background:
@@ -124,7 +121,7 @@ class _Worker:
 
     async def _run_foreground(self, stopped: asyncio.Task[bool]) -> None:
         while not stopped.done():
-            free = self._settings.worker_concurrency - self._used_slots
+            free = self.settings.worker_concurrency - self._used_slots
             if free <= 0 and await self._wait_for_slot(stopped):
                 continue
             await self._begin(self._claim(free), stopped)
@@ -152,8 +149,8 @@ class _Worker:
         try:
             claims = await claiming
         except Exception as error:  # the worker must survive any queue failure
-            log.exception("queue_unreachable", queue=self._name.value, error=type(error).__name__)
-            pause = self._rng.uniform(0.5, 1.5) * self._poll.total_seconds()
+            log.exception("queue_unreachable", queue=self.name.value, error=type(error).__name__)
+            pause = self.rng.uniform(0.5, 1.5) * self._poll.total_seconds()
             await asyncio.wait({stopped}, timeout=pause)
             return False
         if stopped.done():
@@ -164,7 +161,7 @@ class _Worker:
 
     async def _wait_for_slot(self, stopped: asyncio.Task[bool]) -> bool:
         """Wait one poll for a task to end. Return false if an overflow slot should be used."""
-        slots = self._settings.worker_concurrency
+        slots = self.settings.worker_concurrency
         is_full = self._used_slots >= slots + max(1, slots // _SLOTS_PER_OVERFLOW_SLOT)
         if is_full:
             self._is_working.set()
@@ -181,21 +178,17 @@ class _Worker:
     async def _claim(self, free: int) -> Sequence[Claim]:
         below = _attempt_limit()
         if free > 0:
-            claims = await self._queue.claim(
-                self._name, free, wait=self._poll, attempts_below=below
-            )
+            claims = await self.queue.claim(self.name, free, wait=self._poll, attempts_below=below)
         else:
             busy_tenants = {
                 claim.tenant_id
                 for claim in self._running.values()
                 if claim.kind not in self._slots.kinds
             }
-            claims = await self._queue.claim_excluding(
-                self._name, busy_tenants, attempts_below=below
-            )
+            claims = await self.queue.claim_excluding(self.name, busy_tenants, attempts_below=below)
         self._is_working.set()
         waited = max((claim.waited for claim in claims), default=timedelta(0))
-        LAG.labels(self._name.value).set(waited.total_seconds())
+        LAG.labels(self.name.value).set(waited.total_seconds())
         return claims
 
     def _start(self, claims: Sequence[Claim]) -> None:
@@ -214,8 +207,8 @@ class _Worker:
         extra = last_tries if _last_attempts else last_tries[1:]
         if not extra:
             return claims
-        delay = timedelta(seconds=self._rng.uniform(0.5, 1.5))
-        releases = [self._queue.set_aside(claim, delay=delay) for claim in extra]
+        delay = timedelta(seconds=self.rng.uniform(0.5, 1.5))
+        releases = [self.queue.set_aside(claim, delay=delay) for claim in extra]
         await asyncio.gather(*releases, return_exceptions=True)  # on failure the leases expire
         return [claim for claim in claims if claim not in extra]
 
@@ -232,11 +225,11 @@ class _Worker:
             log.error("task_not_settled", error=type(error).__name__, **_log_fields(claim))
 
     async def _renew_leases(self) -> None:
-        interval = self._settings.queue_lease_seconds.total_seconds() / 3
+        interval = self.settings.queue_lease_seconds.total_seconds() / 3
         while True:
             await asyncio.sleep(interval)
             try:
-                await self._queue.renew(list(self._running.values()))
+                await self.queue.renew(list(self._running.values()))
             except Exception as error:  # the lease lasts for two more tries
                 log.exception("leases_not_renewed", error=type(error).__name__)
 
@@ -244,7 +237,7 @@ class _Worker:
         """Record a heartbeat at every interval, but only after a new pass of the claim loop."""
         while await self._is_working.wait():
             try:
-                await self._queue.beat(self._name)
+                await self.queue.beat(self.name)
             except Exception as error:  # noqa: BLE001 - the gateway reports missing heartbeats
                 log.warning("heartbeat_not_recorded", error=type(error).__name__)
             await asyncio.sleep(BEAT_INTERVAL.total_seconds())
@@ -253,7 +246,7 @@ class _Worker:
     async def _drain(self) -> None:
         """Wait for running handlers, then cancel and release the rest within the drain time."""
         drain_seconds = (
-            self._settings.worker_drain_seconds.total_seconds() if self._stop.is_set() else 0
+            self.settings.worker_drain_seconds.total_seconds() if self.stop.is_set() else 0
         )
         if self._running:
             await asyncio.wait(self._running, timeout=drain_seconds * 0.8)
@@ -261,22 +254,22 @@ class _Worker:
         if unfinished:
             await cancel_and_wait(unfinished, within=max(1, drain_seconds * 0.1))
             await self._release_all(list(unfinished.values()))
-            log.warning("tasks_given_back", queue=self._name.value, count=len(unfinished))
+            log.warning("tasks_given_back", queue=self.name.value, count=len(unfinished))
 
     async def _release_all(self, claims: Sequence[Claim]) -> None:
-        releases = [self._queue.release(claim) for claim in claims]
+        releases = [self.queue.release(claim) for claim in claims]
         await asyncio.gather(*releases, return_exceptions=True)  # on failure the leases expire
 
     async def _work(self, claim: Claim) -> None:
         started = time.monotonic()
         outcome = await self._outcome(claim)
-        kind = claim.kind if claim.kind in self._routes else "unknown"
+        kind = claim.kind if claim.kind in self.routes else "unknown"
         tasks, seconds = _meters(claim.queue, kind, outcome)
         tasks.inc()
         seconds.observe(time.monotonic() - started)
 
     async def _outcome(self, claim: Claim) -> str:
-        route = self._routes.get(claim.kind)
+        route = self.routes.get(claim.kind)
         if route is None:
             return await self._give_up(claim, None, "unknown_kind")
         if claim.v not in route.versions:
@@ -289,7 +282,7 @@ class _Worker:
         try:
             async with asyncio.timeout(route.deadline.total_seconds()):
                 with task_span(claim):
-                    await retry_on_contention(lambda: route.handle(claim), self._rng)
+                    await retry_on_contention(lambda: route.handle(claim), self.rng)
         except Exception as error:  # noqa: BLE001 - the error's kind decides what follows
             return await self._handle_error(claim, route, error)
         return "done"
@@ -303,7 +296,7 @@ class _Worker:
                 return await self._release(claim, error.delay, "postponed")
             case Unavailable() | TooMany():
                 log.warning("task_deferred", code=error.code, **_log_fields(claim))
-                delay = delay_while_unavailable(claim.age, error.retry_after, self._rng)
+                delay = delay_while_unavailable(claim.age, error.retry_after, self.rng)
                 return await self._release(claim, delay, "deferred")
             case DomainError():
                 return await self._give_up(claim, route, error.code, error.detail)
@@ -318,19 +311,19 @@ class _Worker:
         return await self._retry(claim)
 
     async def _release(self, claim: Claim, delay: timedelta, outcome: str) -> str:
-        await self._settle(lambda: self._queue.release(claim, delay=delay))
+        await self._settle(lambda: self.queue.release(claim, delay=delay))
         return outcome
 
     async def _retry(self, claim: Claim) -> str:
-        delay = delay_after_error(claim.attempts, self._rng)
-        await self._settle(lambda: self._queue.retry(claim, delay=delay))
+        delay = delay_after_error(claim.attempts, self.rng)
+        await self._settle(lambda: self.queue.retry(claim, delay=delay))
         return "retried"
 
     async def _give_up(self, claim: Claim, route: Route | None, code: str, detail: str = "") -> str:
         give_up = route.give_up if route else None
         try:
             await self._settle(
-                lambda: self._queue.dead_letter(claim, code=code, detail=detail, give_up=give_up)
+                lambda: self.queue.dead_letter(claim, code=code, detail=detail, give_up=give_up)
             )
         except ClaimLost:
             return "lost"
@@ -348,14 +341,14 @@ class _Worker:
     async def _settle(self, end: Callable[[], Awaitable[None]]) -> None:
         """Record the outcome, retrying for one lease period so an outage costs no attempt."""
         loop = asyncio.get_running_loop()
-        deadline = loop.time() + self._settings.queue_lease_seconds.total_seconds()
+        deadline = loop.time() + self.settings.queue_lease_seconds.total_seconds()
         while True:
             try:
                 return await end()
             except Unavailable:
                 if loop.time() >= deadline:
                     raise
-            await asyncio.sleep(self._rng.uniform(0.5, 1.5))
+            await asyncio.sleep(self.rng.uniform(0.5, 1.5))
 
 
 @cache  # the label lookup costs more than the increment

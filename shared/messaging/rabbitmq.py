@@ -147,7 +147,7 @@ class RabbitTaskQueue(PostgresTaskQueue):
             url=url,
             name=name,
             poll=self._settings.queue_poll_seconds,
-            sweep=self._settings.queue_sweep_seconds,
+            sweep_every=self._settings.queue_sweep_seconds,
             window=self._window,
             after=self._settings.queue_hint_after_seconds or timedelta(0),
             rng=self._rng,

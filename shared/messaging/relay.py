@@ -10,7 +10,7 @@ of relays may run.
 import asyncio
 import random
 from collections.abc import Awaitable, Callable, Coroutine, Sequence
-from dataclasses import dataclass
+from dataclasses import KW_ONLY, dataclass
 from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
@@ -137,6 +137,7 @@ class _Reserved:
     """Seconds to wait before reserving again."""
 
 
+@dataclass(eq=False)
 class Relay:
     """Relay for one queue.
 
@@ -144,52 +145,40 @@ class Relay:
     ``background`` kinds.
     """
 
-    def __init__(
-        self,
-        database: Database,
-        waker: PostgresWaker,
-        queue: Queue,
-        *,
-        url: str,
-        name: str,
-        poll: timedelta,
-        sweep: timedelta,
-        window: int,
-        rng: random.Random,
-        after: timedelta = timedelta(0),
-        background: Sequence[str] = (),
-    ) -> None:
-        self._database = database
-        self._waker = waker
-        self._queue = queue
-        self._url = url
-        self._name = name
-        self._poll = poll
-        self._sweep = sweep
-        self._window = window
-        self._after = after
-        self._background = list(background)
-        self._rng = rng
+    database: Database
+    waker: PostgresWaker
+    queue: Queue
+    _: KW_ONLY
+    url: str
+    name: str
+    poll: timedelta
+    sweep_every: timedelta
+    window: int
+    rng: random.Random
+    after: timedelta = timedelta(0)
+    background: Sequence[str] = ()
+
+    def __post_init__(self) -> None:
         self._served = UUID(int=0)
         self._has_delayed = True
         """False while no task is near enough for a delay queue, which spares an idle server."""
 
     async def run(self) -> None:
         """Publish and sweep until cancelled."""
-        await maintain_session(self._session, name=f"relay of {self._name}", rng=self._rng)
+        await maintain_session(self._session, name=f"relay of {self.name}", rng=self.rng)
 
     async def _session(self) -> None:
         """Run until a publish fails. The next session declares any missing queue."""
-        async with connect(self._url) as connection:
+        async with connect(self.url) as connection:
             channel = await connection.channel(on_return_raises=True)
             await self.sweep(channel)
             loops = [
                 self.keep_relaying(channel),
                 # Leave a deleted queue to the next session. If it is recreated at once, RabbitMQ
                 # 3.10 does not cancel its consumers: it counts them but delivers nothing.
-                _every(self._sweep.total_seconds(), lambda: self.sweep(channel, passive=True)),
+                _every(self.sweep_every.total_seconds(), lambda: self.sweep(channel, passive=True)),
             ]
-            if not self._after:  # otherwise only overdue tasks are announced
+            if not self.after:  # otherwise only overdue tasks are announced
                 loops.append(_every(_DELAYED_SCAN_SECONDS, lambda: self._scan_delayed(channel)))
             running = [_start(work) for work in loops]
             try:
@@ -200,7 +189,7 @@ class Relay:
 
     async def keep_relaying(self, channel: AbstractChannel) -> None:
         """Publish continuously, reserving the next batch while the last awaits its confirms."""
-        woken = self._waker.subscribe(self._queue)
+        woken = self.waker.subscribe(self.queue)
         publishing: list[asyncio.Task[None]] = []
         try:
             while True:
@@ -212,8 +201,8 @@ class Relay:
                 if reserved.wake_ups:
                     publishing.append(_start(self._publish_next(channel, reserved, woken)))
                 await sleep_until(woken, reserved.pause)
-                if self._after:  # let idle workers claim the task first
-                    await asyncio.sleep(self._after.total_seconds() + _CLOCK_SKEW_SECONDS)
+                if self.after:  # let idle workers claim the task first
+                    await asyncio.sleep(self.after.total_seconds() + _CLOCK_SKEW_SECONDS)
         finally:
             if publishing:  # let them withdraw their unconfirmed reservations
                 await asyncio.wait(publishing, timeout=BROKER_TIMEOUT_SECONDS)
@@ -241,27 +230,27 @@ class Relay:
     async def _reserve(self) -> _Reserved:
         """Reserve as many due rows as fit into the window, round robin by tenant."""
         # the lock makes concurrent relays share one window
-        lock = f"SELECT pg_advisory_xact_lock(hashtext('queue window'), hashtext('{self._queue}'))"
+        lock = f"SELECT pg_advisory_xact_lock(hashtext('queue window'), hashtext('{self.queue}'))"
         parameters = {
-            "queue": self._queue.value,
+            "queue": self.queue.value,
             "batch": _BATCH_SIZE,
-            "window": self._window,
+            "window": self.window,
             "served": self._served,
             "reservation": _RESERVATION,
-            "after": self._after,
-            "background": self._background,
+            "after": self.after,
+            "background": list(self.background),
         }
-        async with system_transaction(self._database, SystemRole.RELAY, lock) as connection:
+        async with system_transaction(self.database, SystemRole.RELAY, lock) as connection:
             rows = (await connection.execute(_RESERVE_DUE, parameters)).all()
         next_due = rows[0].next_due
-        self._has_delayed = next_due is not None and next_due <= DELAY_TIERS[-1] + self._poll
+        self._has_delayed = next_due is not None and next_due <= DELAY_TIERS[-1] + self.poll
         if rows[0].room == 0:
             return _Reserved((), None, _FULL_WINDOW_SECONDS)
         found = [row for row in rows if row.id is not None]
         if not found:
             contended = rows[0].seen > 0
-            max_pause = _FULL_WINDOW_SECONDS if contended else self._poll.total_seconds()
-            pause = min(max_pause, (next_due or self._poll).total_seconds())
+            max_pause = _FULL_WINDOW_SECONDS if contended else self.poll.total_seconds()
+            pause = min(max_pause, (next_due or self.poll).total_seconds())
             return _Reserved((), None, pause)
         self._served = found[-1].tenant_id
         return _Reserved([_wake_up(row) for row in found], found[0].lease_until)
@@ -272,19 +261,19 @@ class Relay:
         Also declares the queues (see `declare`). The broker's count excludes unacknowledged
         messages, so some are duplicated. Duplicates raise the count, so they do not pile up.
         """
-        declared = (await declare(channel, self._name, passive=passive)).declaration_result
+        declared = (await declare(channel, self.name, passive=passive)).declaration_result
         ready = declared.message_count or 0
-        async with system_transaction(self._database, SystemRole.RELAY) as connection:
-            parameters: dict[str, Any] = {"queue": self._queue.value, "settled": _SETTLED}
+        async with system_transaction(self.database, SystemRole.RELAY) as connection:
+            parameters: dict[str, Any] = {"queue": self.queue.value, "settled": _SETTLED}
             settled = (await connection.execute(_COUNT_SETTLED, parameters)).scalar_one()
         missing = settled - ready
         while missing > 0:
             limit = {"limit": min(_BATCH_SIZE, missing), "reservation": _RESERVATION}
-            async with system_transaction(self._database, SystemRole.RELAY) as connection:
+            async with system_transaction(self.database, SystemRole.RELAY) as connection:
                 rows = (await connection.execute(_RESERVE_AGAIN, parameters | limit)).all()
             if not rows:
                 return
-            log.info("hints_republished", queue=self._queue.value, count=len(rows))
+            log.info("hints_republished", queue=self.queue.value, count=len(rows))
             reserved = _Reserved([_wake_up(row) for row in rows], rows[0].lease_until)
             await self._publish(channel, reserved, "republished")
             missing -= len(rows)
@@ -293,7 +282,7 @@ class Relay:
         """Publish, mark the confirmed rows, withdraw the others, and raise the first failure."""
         wake_ups = reserved.wake_ups
         results = await asyncio.gather(
-            *(self._send(channel, wake_up, self._name) for wake_up in wake_ups),
+            *(self._send(channel, wake_up, self.name) for wake_up in wake_ups),
             return_exceptions=True,
         )
         failed = {
@@ -306,16 +295,16 @@ class Relay:
             await asyncio.sleep(_CONFIRM_DELAY_SECONDS)
         confirmed = [wake_up.id for wake_up in wake_ups if wake_up.id not in failed]
         await self._mark(_CONFIRM, confirmed, reserved.until)
-        HINTS.labels(self._queue.value, outcome).inc(len(confirmed))
+        HINTS.labels(self.queue.value, outcome).inc(len(confirmed))
         if failed:
-            HINTS.labels(self._queue.value, "failed").inc(len(failed))
+            HINTS.labels(self.queue.value, "failed").inc(len(failed))
             error = next(iter(failed.values()))
             log.error("hints_not_published", error=type(error).__name__, count=len(failed))
             raise error
 
     async def _mark(self, statement: Any, ids: list[UUID], until: datetime | None) -> None:
         if ids:
-            async with system_transaction(self._database, SystemRole.RELAY) as connection:
+            async with system_transaction(self.database, SystemRole.RELAY) as connection:
                 await connection.execute(statement, {"ids": ids, "reserved_until": until})
 
     async def _scan_delayed(self, channel: AbstractChannel) -> None:
@@ -329,18 +318,18 @@ class Relay:
         work queue. Losing one is harmless.
         """
         parameters = {
-            "queue": self._queue.value,
+            "queue": self.queue.value,
             "rungs": list(DELAY_TIERS),
             "limit": _BATCH_SIZE,
-            "background": self._background,
+            "background": list(self.background),
         }
-        async with system_transaction(self._database, SystemRole.RELAY) as connection:
+        async with system_transaction(self.database, SystemRole.RELAY) as connection:
             rows = (await connection.execute(_MARK_DELAYED, parameters)).all()
         sends = [
             self._send(
                 channel,
                 _wake_up(row),
-                delay_queue_name(self._name, delay_tier(row.delay)),
+                delay_queue_name(self.name, delay_tier(row.delay)),
                 expires_in=row.delay,
             )
             for row in rows

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Mapping, Sequence
+from dataclasses import KW_ONLY, dataclass
 from datetime import timedelta
 from typing import Any
 from urllib.parse import quote
@@ -43,6 +44,7 @@ _NOT_SENT_ERRORS = (
 )
 
 
+@dataclass(eq=False)
 class WahaSender:
     """Sends messages for one session. ``client`` must have the base URL and API key set.
 
@@ -52,16 +54,10 @@ class WahaSender:
         SendUnknown: the message may or may not have been sent.
     """
 
-    def __init__(
-        self,
-        client: httpx2.AsyncClient,
-        session: str,
-        *,
-        call_timeout: timedelta = timedelta(seconds=30),
-    ) -> None:
-        self._client = client
-        self._session = session
-        self._call_timeout = call_timeout
+    client: httpx2.AsyncClient
+    session: str
+    _: KW_ONLY
+    call_timeout: timedelta = timedelta(seconds=30)
 
     async def mark_read(self, chat: str, native_ids: Sequence[str] = ()) -> None:
         """Mark the customer's messages as read."""
@@ -72,12 +68,12 @@ class WahaSender:
 
     async def mark_unread(self, chat: str) -> None:
         """Mark the chat as unread on the shop's phone. The customer sees nothing of it."""
-        path = f"/api/{quote(self._session, safe='')}/chats/{quote(chat, safe='')}/unread"
+        path = f"/api/{quote(self.session, safe='')}/chats/{quote(chat, safe='')}/unread"
         await self._request("POST", path, None, _AUXILIARY_TIMEOUT)
 
     async def go_offline(self) -> None:
         """End the session's online presence, during which the phone gets no notifications."""
-        path = f"/api/{quote(self._session, safe='')}/presence"
+        path = f"/api/{quote(self.session, safe='')}/presence"
         await self._request("POST", path, {"presence": "offline"}, _AUXILIARY_TIMEOUT)
 
     async def start_typing(self, chat: str) -> None:
@@ -88,7 +84,7 @@ class WahaSender:
 
     async def reserve_id(self) -> str | None:
         """Reserve an id for the next message. Return ``None`` if the engine does not support it."""
-        path = f"/api/{quote(self._session, safe='')}/new-message-id"
+        path = f"/api/{quote(self.session, safe='')}/new-message-id"
         try:
             response = await self._request("GET", path, None, _AUXILIARY_TIMEOUT)
         except SendRefused:
@@ -157,12 +153,12 @@ class WahaSender:
         return await self._send("/api/sendLocation", chat, body)
 
     async def _send(self, path: str, chat: str, body: Mapping[str, Any]) -> str | None:
-        response = await self._post(path, chat, body, self._call_timeout)
+        response = await self._post(path, chat, body, self.call_timeout)
         return native_id_of_response(response)
 
     async def _post(self, path: str, chat: str, body: Mapping[str, Any], timeout: timedelta) -> Any:
         return await self._request(
-            "POST", path, {"session": self._session, "chatId": chat} | dict(body), timeout
+            "POST", path, {"session": self.session, "chatId": chat} | dict(body), timeout
         )
 
     async def _request(
@@ -174,7 +170,7 @@ class WahaSender:
         try:
             async with (
                 asyncio.timeout(timeout.total_seconds()),
-                self._client.stream(method, path, content=content, headers=headers) as response,
+                self.client.stream(method, path, content=content, headers=headers) as response,
             ):
                 raw = await read_limited(response, _MAX_RESPONSE_BYTES)
         except _NOT_SENT_ERRORS as error:

@@ -338,7 +338,7 @@ async def a_relay(
             url=broker.url,
             name=name,
             poll=timedelta(seconds=1),
-            sweep=timedelta(seconds=60),
+            sweep_every=timedelta(seconds=60),
             window=1000,
             rng=random.Random(1),
         )

@@ -206,7 +206,7 @@ class SteppedPlatform:
             url="",
             name=queue.value,
             poll=timedelta(seconds=1),
-            sweep=timedelta(seconds=5),
+            sweep_every=timedelta(seconds=5),
             window=1000,
             rng=random.Random(1),
         )

@@ -53,7 +53,7 @@ def a_relay(
         url=bench.settings.rabbitmq_url.get_secret_value(),
         name=name,
         poll=timedelta(seconds=1),
-        sweep=timedelta(seconds=1),
+        sweep_every=timedelta(seconds=1),
         window=window,
         after=after,
         rng=random.Random(1),

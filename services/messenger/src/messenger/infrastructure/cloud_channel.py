@@ -3,6 +3,7 @@
 import asyncio
 from base64 import b64decode
 from collections.abc import Collection, Mapping
+from dataclasses import KW_ONLY, dataclass
 from datetime import datetime
 from pathlib import PurePosixPath
 from typing import Any, Final
@@ -27,41 +28,39 @@ from shared.whatsapp_cloud.send import (
 _MEDIA_KINDS: Final = {"image": "image", "voice": "audio", "video": "video", "document": "document"}
 
 
+@dataclass(eq=False)
 class CloudChannel:
-    """Sends through one Cloud API number."""
+    """Sends through one Cloud API number.
 
-    def __init__(
-        self, sender: CloudSender, state: str, *, media_from: str, media: MediaStore
-    ) -> None:
-        """Create the channel.
+    Files are read from ``media`` and uploaded. Meta fetches a product image that is missing there
+    from the gateway at ``media_from``.
+    """
 
-        Files are read from ``media`` and uploaded. Meta fetches a product image that is missing
-        there from the gateway at ``media_from``.
-        """
-        self.state = state
-        self._sender = sender
-        self._media_from = media_from
-        self._media = media
+    sender: CloudSender
+    state: str
+    _: KW_ONLY
+    media_from: str
+    media: MediaStore
 
     async def ready(self) -> None:
         """Check that Meta answers. Only a send shows whether the account works."""
-        await self._sender.ping()
+        await self.sender.ping()
 
     async def mark_read(self, send: OutgoingMessage) -> None:
         if send.unread:
-            await self._sender.mark_read(send.unread[0])
+            await self.sender.mark_read(send.unread[0])
 
     async def typing(self, send: OutgoingMessage, *, on: bool) -> None:
         """Show the indicator. Meta removes it when the message arrives."""
         if on and send.unread:
-            await self._sender.mark_read(send.unread[0], typing=True)
+            await self.sender.mark_read(send.unread[0], typing=True)
 
     async def reserve_id(self, send: OutgoingMessage) -> str | None:
         return None
 
     async def send(self, send: OutgoingMessage, reserved_id: str | None) -> str | None:
         content = await self._content(send)
-        return await self._sender.send(
+        return await self.sender.send(
             send.chat, content, reply_to=send.reply_to, callback_data=str(send.id)
         )
 
@@ -69,7 +68,7 @@ class CloudChannel:
         """Do nothing: Meta has neither a presence nor an unread mark."""
 
     async def send_alert(self, chat: str, text: str) -> None:
-        await self._sender.send(chat, text_content(text))
+        await self.sender.send(chat, text_content(text))
 
     async def find(
         self, send: OutgoingMessage, since: datetime, taken: Collection[str]
@@ -108,7 +107,7 @@ class CloudChannel:
     ) -> dict[str, str]:
         """Upload the file if its bytes are at hand, otherwise return its public link."""
         path = path_of(send)
-        files = ShopMedia(self._media, send.tenant_id)
+        files = ShopMedia(self.media, send.tenant_id)
         data = await files.find(path) if path else b64decode(media.get("data") or "")
         if data:
             mimetype = mimetype_of(media)
@@ -117,9 +116,9 @@ class CloudChannel:
                     raise MediaNotSupported("the image is damaged or too large")
                 mimetype = image_type(data) or mimetype
                 filename = f"{PurePosixPath(filename).stem}.{image_extension(data)}"
-            return {"id": await self._sender.upload(data, mimetype, filename)}
+            return {"id": await self.sender.upload(data, mimetype, filename)}
         if media.get("url"):
             return {"link": str(media["url"])}
         if path and not is_private(path):
-            return {"link": product_image_url(self._media_from, path)}
+            return {"link": product_image_url(self.media_from, path)}
         raise MediaNotSupported("the file is not in this machine's MEDIA_DIR")

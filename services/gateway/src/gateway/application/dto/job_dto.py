@@ -1,4 +1,4 @@
-"""Data transfer objects for job submissions, job status and batches."""
+"""Data transfer objects for job submissions and job status."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
@@ -6,7 +6,14 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import UUID
 
-from gateway.domain.entities.job import DEFAULT_DEADLINE, AgentRole, InvalidJob, Job, Pipeline
+from gateway.domain.entities.job import (
+    DEFAULT_DEADLINE,
+    AgentRole,
+    InvalidJob,
+    Job,
+    Pipeline,
+    plain_fields,
+)
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import Prompt
@@ -65,21 +72,10 @@ class JobDTO:
         if timeout and not self.waits_for_budget:
             raise LLMBudgetSpent(retry_after=timeout)
         return Job.create(
+            **plain_fields(self) | {"needs_moderation": bool(self.needs_moderation)},
             tenant_id=tenant_id,
             prompt=Prompt(self.prompt),
-            config_name=self.config_name,
-            template_name=self.template_name,
             at=at,
-            pipeline=self.pipeline,
-            context=self.context,
-            variables=self.variables,
-            needs_moderation=bool(self.needs_moderation),
-            agent_config_name=self.agent_config_name,
-            fallback_on_error=self.fallback_on_error,
-            priority=self.priority,
-            metadata=self.metadata,
-            stream=self.stream,
-            callback_url=self.callback_url,
             max_retries=default_max_retries if self.max_retries is None else self.max_retries,
             deadline=(
                 DEFAULT_DEADLINE + timeout
@@ -147,24 +143,6 @@ class JobStatusDTO:
 
 
 _COPIED_FIELDS = [each.name for each in fields(JobStatusDTO) if each.name != "job_id"]
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class BatchDTO:
-    """Jobs that were submitted together."""
-
-    batch_id: UUID
-    total: int
-    finished: int
-    counts: Mapping[JobStatus, int]
-    """Job counts by status; statuses without jobs are omitted."""
-    metadata: Mapping[str, Any]
-    created_at: datetime
-    job_ids: tuple[JobId, ...] = ()
-    """In submission order. Set only in the response to the submission."""
-    cost_nanos: int = 0
-    """Of its jobs and their retries."""
-    cancelled_at: datetime | None = None
 
 
 def _deadline(seconds: float) -> timedelta:

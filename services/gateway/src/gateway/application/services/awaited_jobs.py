@@ -61,24 +61,19 @@ class TextPiece(NamedTuple):
     """The model that wrote it."""
 
 
+@dataclass(eq=False)
 class AwaitedJobs:
     """Per-process entry point for such jobs. Its methods raise as `JobSubmissions.submit`."""
 
-    def __init__(
-        self,
-        open_work: JobUnitOfWorkFactory,
-        submissions: JobSubmissions,
-        statuses: JobStatusReader,
-        watcher: JobWatcher,
-        stopping: asyncio.Event,
-    ) -> None:
-        self._open_work = open_work
-        self._submissions = submissions
-        self._statuses = statuses
-        self._watcher = watcher
-        self._stopping = stopping
+    open_work: JobUnitOfWorkFactory
+    submissions: JobSubmissions
+    statuses: JobStatusReader
+    watcher: JobWatcher
+    stopping: asyncio.Event
+
+    def __post_init__(self) -> None:
         self._leaving: set[asyncio.Task[None]] = set()
-        self.new_id: Callable[[], JobId] = watcher.new_id
+        self.new_id: Callable[[], JobId] = self.watcher.new_id
 
     async def result(self, request: WaitingRequest) -> JobStatusDTO:
         """Return the finished job. It is unfinished after its deadline, or if the gateway stops."""
@@ -86,10 +81,10 @@ class AwaitedJobs:
         job = await self._earlier_job(request)
         try:
             if job is not None:
-                return await self._watcher.until_ended(tenant_id, job, request.time_limit)
-            async with self._watcher.subscribe(tenant_id, _new_id(request)) as subscription:
-                job = await self._submissions.submit(tenant_id, request.dto, request.key)
-                return await self._watcher.until_ended(
+                return await self.watcher.until_ended(tenant_id, job, request.time_limit)
+            async with self.watcher.subscribe(tenant_id, _new_id(request)) as subscription:
+                job = await self.submissions.submit(tenant_id, request.dto, request.key)
+                return await self.watcher.until_ended(
                     tenant_id, job, request.time_limit, subscription
                 )
         except asyncio.CancelledError:
@@ -108,11 +103,11 @@ class AwaitedJobs:
         text = _ContinuedText()
         config_name = None
         try:
-            async with self._watcher.subscribe_to_text(tenant_id, job_id) as subscription:
+            async with self.watcher.subscribe_to_text(tenant_id, job_id) as subscription:
                 if job is None:
-                    job = await self._submissions.submit(tenant_id, request.dto, request.key)
+                    job = await self.submissions.submit(tenant_id, request.dto, request.key)
                 yield job
-                updates = self._watcher.stream_updates(
+                updates = self.watcher.stream_updates(
                     tenant_id,
                     job,
                     last_event_id=None,
@@ -135,11 +130,11 @@ class AwaitedJobs:
 
     async def _earlier_job(self, request: WaitingRequest) -> JobStatusDTO | None:
         if request.keyed_job is not None:
-            return await self._statuses.get(request.tenant_id, request.keyed_job)
+            return await self.statuses.get(request.tenant_id, request.keyed_job)
         digest = request.dto.request_digest
         if digest is None or not request.is_repeat:
             return None
-        async with self._open_work(request.tenant_id) as work:
+        async with self.open_work(request.tenant_id) as work:
             job = await work.jobs.join_job(digest, _RESULT_TIME)
             await work.commit()
         return job
@@ -154,11 +149,11 @@ class AwaitedJobs:
 
     async def _leave_after(self, delay: timedelta, tenant_id: TenantId, job_id: JobId) -> None:
         with suppress(TimeoutError):
-            await asyncio.wait_for(self._stopping.wait(), delay.total_seconds())
-        if self._stopping.is_set():  # the client will repeat its request at another gateway
+            await asyncio.wait_for(self.stopping.wait(), delay.total_seconds())
+        if self.stopping.is_set():  # the client will repeat its request at another gateway
             return
         with suppress(DomainError):  # the job then runs to its end, which its deadline limits
-            async with self._open_work(tenant_id) as work:
+            async with self.open_work(tenant_id) as work:
                 await work.jobs.leave_job(job_id)
                 await work.commit()
 

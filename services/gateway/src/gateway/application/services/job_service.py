@@ -2,18 +2,23 @@
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager
-from dataclasses import replace
+from dataclasses import KW_ONLY, dataclass, replace
 from datetime import UTC, datetime, timedelta
 from typing import Any, Protocol, TypeAlias
 from uuid import UUID
 
 from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
-from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
+from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
 from gateway.application.ports.cache_client import CacheClient
 from gateway.application.ports.idempotency import KeyRecord
 from gateway.application.ports.message_publisher import MessagePublisher
 from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, Job
-from gateway.domain.repositories.job_repository import JobAttempt, JobFilter, JobRepository
+from gateway.domain.repositories.job_repository import (
+    JobAttempt,
+    JobBatch,
+    JobFilter,
+    JobRepository,
+)
 from gateway.domain.repositories.job_retry_repository import JobRetryRepository
 from gateway.domain.services.job_steps import with_decisions
 from gateway.domain.value_objects.job_id import JobId
@@ -49,25 +54,17 @@ class InvalidTimestamp(Invalid):
     message = "The timestamp must have a time zone and a year from 1 to 9999."
 
 
+@dataclass(eq=False)
 class JobService:
     """Job use cases in one unit of work. Nothing takes effect until the caller commits it."""
 
-    def __init__(
-        self,
-        job_repository: JobRepository,
-        message_publisher: MessagePublisher,
-        cache_client: CacheClient,
-        budget: LLMBudgetRepository,
-        *,
-        default_max_retries: int = DEFAULT_MAX_RETRIES,
-        now: Clock = utc_now,
-    ) -> None:
-        self._job_repository = job_repository
-        self._message_publisher = message_publisher
-        self._cache_client = cache_client
-        self._budget = budget
-        self._default_max_retries = default_max_retries
-        self._now = now
+    job_repository: JobRepository
+    message_publisher: MessagePublisher
+    cache_client: CacheClient
+    budget: LLMBudgetRepository
+    _: KW_ONLY
+    default_max_retries: int = DEFAULT_MAX_RETRIES
+    now: Clock = utc_now
 
     async def submit_job(self, dto: JobDTO) -> JobStatusDTO:
         """Create a job and enqueue it for the workers.
@@ -76,7 +73,7 @@ class JobService:
             InvalidPrompt, InvalidJob, InvalidData: the request is invalid.
             LLMBudgetSpent: the daily budget is spent and is set to reject jobs.
         """
-        job = self._build_job(dto, await self._budget.check())
+        job = self._build_job(dto, await self.budget.check())
         return await self._enqueue(job)
 
     async def submit_jobs(self, dtos: Sequence[JobDTO]) -> Sequence[JobStatusDTO | DomainError]:
@@ -85,14 +82,14 @@ class JobService:
         Raises:
             LLMBudgetSpent: as `submit_job`.
         """
-        deadline_extension = await self._budget.check()
+        deadline_extension = await self.budget.check()
         results = [self._build_job_or_error(dto, deadline_extension) for dto in dtos]
         await self._enqueue_all([each for each in results if isinstance(each, Job)])
         return [JobStatusDTO.of(each) if isinstance(each, Job) else each for each in results]
 
     async def find_jobs(self, job_ids: Collection[JobId]) -> Mapping[JobId, JobStatusDTO]:
         """Return the status of each of these jobs that exists."""
-        jobs = await self._job_repository.find_all(job_ids, with_options=False)
+        jobs = await self.job_repository.find_all(job_ids, with_options=False)
         return {job.id: JobStatusDTO.of(job) for job in jobs}
 
     async def list_jobs(
@@ -107,7 +104,7 @@ class JobService:
         validate_timestamps(created_from=which.created_from, created_before=which.created_before)
         paging = Paging(limit, cursor, at=parse_timestamp, id=JobId)
         after = (paging.after["at"], paging.after["id"]) if paging.after else None
-        jobs = await self._job_repository.list(which, limit=paging.fetch_limit, after=after)
+        jobs = await self.job_repository.list(which, limit=paging.fetch_limit, after=after)
         found = [JobStatusDTO.of(job) for job in jobs]
         return paging.page(found, lambda job: [job.created_at.isoformat(), job.job_id])
 
@@ -118,51 +115,51 @@ class JobService:
             JobNotFound: the job does not exist.
             IllegalJobTransition: the job has completed or failed.
         """
-        job = await self._job_repository.get_for_change(job_id)
+        job = await self.job_repository.get_for_change(job_id)
         if job.status is JobStatus.CANCELLED:
             return JobStatusDTO.of(job)
         return await self._cancel(job)
 
     async def cancel_batch_part(self, batch_id: UUID) -> bool:
         """Close a batch, and cancel some of its jobs and retries. Return whether there were any."""
-        await self._job_repository.close_batch(batch_id)
-        jobs = await self._job_repository.unfinished_in_batch(batch_id, limit=_CANCELLED_AT_ONCE)
+        await self.job_repository.close_batch(batch_id)
+        jobs = await self.job_repository.unfinished_in_batch(batch_id, limit=_CANCELLED_AT_ONCE)
         for job in jobs:
             await self._cancel(job)
         return bool(jobs)
 
     async def join_job(self, request_digest: UUID, within: timedelta) -> JobStatusDTO | None:
         """Wait for the job of an equal request, unless it finished longer ago than ``within``."""
-        job = await self._job_repository.add_waiter(request_digest, finished_within=within)
+        job = await self.job_repository.add_waiter(request_digest, finished_within=within)
         return JobStatusDTO.of(job) if job else None
 
     async def leave_job(self, job_id: JobId) -> None:
         """Stop waiting for a job, and cancel it if it is unfinished and nobody else waits."""
-        if await self._job_repository.remove_waiter(job_id) <= 0:
-            job = await self._job_repository.get(job_id)
+        if await self.job_repository.remove_waiter(job_id) <= 0:
+            job = await self.job_repository.get(job_id)
             if not job.status.is_final:
                 await self._cancel(job)
 
     async def _cancel(self, job: Job) -> JobStatusDTO:
-        job.cancel(at=self._now())
-        await self._job_repository.save(job)
+        job.cancel(at=self.now())
+        await self.job_repository.save(job)
         if job.callback_url is not None:
-            await self._message_publisher.publish_callback(job.id)
+            await self.message_publisher.publish_callback(job.id)
         status = JobStatusDTO.of(job)
-        await self._cache_client.publish(status)
+        await self.cache_client.publish(status)
         return status
 
     async def erase_texts(self, job_id: JobId) -> None:
         """Erase a finished job's prompt and result. Its status and usage remain."""
-        await self._job_repository.erase_texts(job_id)
+        await self.job_repository.erase_texts(job_id)
 
     async def get_prompt(self, job_id: JobId) -> str:
         """Raises `JobNotFound`."""
-        return (await self._job_repository.get(job_id)).prompt.content
+        return (await self.job_repository.get(job_id)).prompt.content
 
     async def get_messages(self, job_id: JobId) -> Sequence[Json]:
         """Return the messages of a job that has more than a prompt. Raises `JobNotFound`."""
-        return (await self._job_repository.get(job_id)).options.messages
+        return (await self.job_repository.get(job_id)).options.messages
 
     async def list_attempts(
         self, job_id: JobId, *, limit: int = 50, cursor: str | None = None
@@ -174,15 +171,15 @@ class JobService:
             BadLimit, BadCursor: the paging parameters are invalid.
         """
         paging = Paging(limit, cursor, number=_parse_attempt_number)
-        await self._job_repository.get(job_id)
-        found = await self._job_repository.list_attempts(
+        await self.job_repository.get(job_id)
+        found = await self.job_repository.list_attempts(
             job_id, limit=paging.fetch_limit, after=paging.after.get("number", 0)
         )
         return paging.page(found, lambda attempt: [attempt.number])
 
     async def get_last_attempt(self, job_id: JobId) -> JobAttempt:
         """Return the last attempt of a job that has called a model."""
-        attempts = await self._job_repository.list_attempts(job_id, limit=_MAX_ATTEMPTS)
+        attempts = await self.job_repository.list_attempts(job_id, limit=_MAX_ATTEMPTS)
         return attempts[-1]
 
     async def list_steps(
@@ -200,15 +197,15 @@ class JobService:
             JobNotFinished: the job has not finished.
             LLMBudgetSpent: as `submit_job`.
         """
-        job = (await self._job_repository.get(job_id)).copy_for_retry(at=self._now())
-        await self._budget.check()
+        job = (await self.job_repository.get(job_id)).copy_for_retry(at=self.now())
+        await self.budget.check()
         return await self._enqueue(job)
 
     async def retry_jobs(self, job_ids: Collection[JobId]) -> None:
         """Submit a copy of each of these jobs that exists. Otherwise as `retry_job`."""
-        await self._budget.check()
-        jobs = await self._job_repository.find_all(job_ids)
-        await self._enqueue_all([job.copy_for_retry(at=self._now()) for job in jobs])
+        await self.budget.check()
+        jobs = await self.job_repository.find_all(job_ids)
+        await self._enqueue_all([job.copy_for_retry(at=self.now()) for job in jobs])
 
     async def submit_batch(
         self,
@@ -216,7 +213,7 @@ class JobService:
         metadata: Mapping[str, Any] | None = None,
         *,
         add_to: UUID | None = None,
-    ) -> BatchDTO:
+    ) -> JobBatch:
         """Submit up to 1000 jobs atomically, as a new batch or as more jobs of ``add_to``.
 
         Raises:
@@ -232,33 +229,23 @@ class JobService:
             metadata or {}, field="metadata", max_length=_MAX_METADATA_SIZE
         )
         batch_id = add_to or new_id()
-        deadline_extension = await self._budget.check()
+        deadline_extension = await self.budget.check()
         jobs = [
             self._build_batch_job(dto, index, batch_id, deadline_extension)
             for index, dto in enumerate(dtos)
         ]
         if add_to is None:
-            await self._job_repository.create_batch(
+            await self.job_repository.create_batch(
                 batch_id, total=len(jobs), metadata=batch_metadata
             )
         else:
-            await self._job_repository.extend_batch(batch_id, added=len(jobs))
+            await self.job_repository.extend_batch(batch_id, added=len(jobs))
         await self._enqueue_all(jobs)
         return replace(await self.get_batch(batch_id), job_ids=tuple(job.id for job in jobs))
 
-    async def get_batch(self, batch_id: UUID) -> BatchDTO:
+    async def get_batch(self, batch_id: UUID) -> JobBatch:
         """Return a batch's progress. Raises `BatchNotFound`."""
-        batch = await self._job_repository.get_batch(batch_id)
-        return BatchDTO(
-            batch_id=batch.id,
-            total=batch.total,
-            finished=batch.finished,
-            counts=batch.counts,
-            metadata=batch.metadata,
-            created_at=batch.created_at,
-            cost_nanos=batch.cost_nanos,
-            cancelled_at=batch.cancelled_at,
-        )
+        return await self.job_repository.get_batch(batch_id)
 
     async def _enqueue(self, job: Job) -> JobStatusDTO:
         await self._enqueue_all([job])
@@ -267,9 +254,9 @@ class JobService:
     async def _enqueue_all(self, jobs: Sequence[Job]) -> None:
         if not jobs:
             return
-        await self._job_repository.create(*jobs)
+        await self.job_repository.create(*jobs)
         for job in jobs:
-            await self._message_publisher.publish_task(job.id, priority=job.priority)
+            await self.message_publisher.publish_task(job.id, priority=job.priority)
 
     def _build_job_or_error(self, dto: JobDTO, extension: timedelta) -> Job | DomainError:
         try:
@@ -287,9 +274,9 @@ class JobService:
 
     def _build_job(self, dto: JobDTO, extension: timedelta, batch_id: UUID | None = None) -> Job:
         return dto.job(
-            self._job_repository.tenant_id,
-            at=self._now(),
-            default_max_retries=self._default_max_retries,
+            self.job_repository.tenant_id,
+            at=self.now(),
+            default_max_retries=self.default_max_retries,
             timeout=extension,
             batch_id=batch_id,
         )
@@ -316,10 +303,10 @@ JobUnitOfWorkFactory: TypeAlias = Callable[[TenantId], AbstractAsyncContextManag
 
 async def cancel_batch(
     open_work: JobUnitOfWorkFactory, tenant_id: TenantId, batch_id: UUID
-) -> BatchDTO:
+) -> JobBatch:
     """Cancel a batch in short transactions, beside its workers. Raises `BatchNotFound`."""
 
-    async def cancel_part() -> BatchDTO | None:
+    async def cancel_part() -> JobBatch | None:
         async with open_work(tenant_id) as work:
             has_more = await work.jobs.cancel_batch_part(batch_id)
             batch = None if has_more else await work.jobs.get_batch(batch_id)

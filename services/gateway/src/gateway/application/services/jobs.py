@@ -9,17 +9,18 @@ import asyncio
 import secrets
 from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext
-from dataclasses import dataclass, replace
+from dataclasses import KW_ONLY, dataclass, replace
 from datetime import timedelta
 from typing import Any, NamedTuple, Protocol, TypeAlias
 from uuid import UUID
 
-from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
+from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
 from gateway.application.ports.cache_client import CacheClient
 from gateway.application.ports.idempotency import KeyRecord, KeyTaken
 from gateway.application.services.job_files import JobFiles
 from gateway.application.services.job_service import InvalidBatch, JobUnitOfWorkFactory
 from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, InvalidJob, Job, JobNotFound, Pipeline
+from gateway.domain.repositories.job_repository import JobBatch
 from gateway.domain.value_objects.job_id import JobId
 from llm_worker.application.ports.llm_settings import LLMSettingNames
 from llm_worker.domain.value_objects.job_options import NO_OPTIONS, NO_TEMPLATE
@@ -104,6 +105,7 @@ class _Submission(NamedTuple):
     key: KeyRecord | None
 
 
+@dataclass(eq=False)
 class JobSubmissions:
     """Per-process entry point for new jobs. Each job is accepted or rejected on its own.
 
@@ -111,26 +113,17 @@ class JobSubmissions:
     inserted by one statement, or by `JobService.submit_jobs` if one is invalid or a budget applies.
     """
 
-    def __init__(
-        self,
-        open_work: JobUnitOfWorkFactory,
-        names: JobNameChecker,
-        accept_freely: JobInserter,
-        *,
-        default_max_retries: int = DEFAULT_MAX_RETRIES,
-        default_needs_moderation: bool = False,
-        now: Clock = utc_now,
-        callback_hosts: AllowedHosts | None = None,
-        files: JobFiles | None = None,
-    ) -> None:
-        self._files = files
-        self._callback_hosts = callback_hosts
-        self._insert_jobs = accept_freely
-        self._default_max_retries = default_max_retries
-        self._default_needs_moderation = default_needs_moderation
-        self._now = now
-        self._open_work = open_work
-        self._names = names
+    open_work: JobUnitOfWorkFactory
+    names: JobNameChecker
+    insert_jobs: JobInserter
+    _: KW_ONLY
+    default_max_retries: int = DEFAULT_MAX_RETRIES
+    default_needs_moderation: bool = False
+    now: Clock = utc_now
+    callback_hosts: AllowedHosts | None = None
+    files: JobFiles | None = None
+
+    def __post_init__(self) -> None:
         self._batcher: Batcher[TenantId, _Submission, JobStatusDTO] = Batcher(self._submit)
 
     async def submit(
@@ -152,10 +145,10 @@ class JobSubmissions:
         tenant_id: TenantId,
         dtos: Sequence[JobDTO],
         metadata: Mapping[str, Any],
-        key_of: Callable[[BatchDTO], KeyRecord] | None = None,
+        key_of: Callable[[JobBatch], KeyRecord] | None = None,
         *,
         add_to: UUID | None = None,
-    ) -> BatchDTO:
+    ) -> JobBatch:
         """Submit jobs atomically. They are committed when this returns.
 
         ``key_of`` builds the idempotency key to commit with them, which may raise `KeyTaken`.
@@ -170,7 +163,7 @@ class JobSubmissions:
                 raise InvalidBatch.by(error, index) from error
         async with (
             self._with_stored_files(tenant_id, dtos, is_batch=True) as stored,
-            self._open_work(tenant_id) as work,
+            self.open_work(tenant_id) as work,
         ):
             batch = await work.jobs.submit_batch(stored, metadata, add_to=add_to)
             if key_of:
@@ -183,7 +176,7 @@ class JobSubmissions:
         self, tenant_id: TenantId, dtos: Sequence[JobDTO], *, is_batch: bool = False
     ) -> AsyncIterator[Sequence[JobDTO]]:
         """Store the jobs' files, and delete them again if the jobs are surely not stored."""
-        files = self._files
+        files = self.files
         if files is None:
             yield dtos
             return
@@ -212,14 +205,14 @@ class JobSubmissions:
 
     def _with_default_moderation(self, dto: JobDTO) -> JobDTO:
         if dto.pipeline is Pipeline.MULTI and dto.needs_moderation is None:
-            return replace(dto, needs_moderation=self._default_needs_moderation)
+            return replace(dto, needs_moderation=self.default_needs_moderation)
         return dto
 
     async def _check(self, tenant_id: TenantId, dto: JobDTO) -> None:
-        hosts = self._callback_hosts
+        hosts = self.callback_hosts
         if dto.callback_url and hosts and (reason := hosts.rejection_reason(dto.callback_url)):
             raise InvalidJob(reason, field="callback_url")
-        await self._names.check(tenant_id, dto)
+        await self.names.check(tenant_id, dto)
 
     async def _submit(
         self, tenant_id: TenantId, submissions: Sequence[_Submission]
@@ -238,8 +231,8 @@ class JobSubmissions:
         self, tenant_id: TenantId, submissions: Sequence[_Submission]
     ) -> Sequence[JobStatusDTO]:
         """Insert all jobs in one statement, or none if one is invalid or a budget applies."""
-        at = self._now()
-        retries = self._default_max_retries
+        at = self.now()
+        retries = self.default_max_retries
         try:
             jobs = [
                 dto.job(tenant_id, at=at, default_max_retries=retries) for dto, _ in submissions
@@ -248,13 +241,13 @@ class JobSubmissions:
             return ()
 
         keys = [key for _, key in submissions if key]
-        accepted = await self._insert_jobs(tenant_id, jobs, *keys)
+        accepted = await self.insert_jobs(tenant_id, jobs, *keys)
         return [JobStatusDTO.of(job) for job in jobs] if accepted else ()
 
     async def _submit_many(
         self, tenant_id: TenantId, submissions: Sequence[_Submission]
     ) -> Sequence[JobStatusDTO | Exception]:
-        async with self._open_work(tenant_id) as work:
+        async with self.open_work(tenant_id) as work:
             results = await work.jobs.submit_jobs([dto for dto, _ in submissions])
             keys = [
                 key
@@ -270,7 +263,7 @@ class JobSubmissions:
         self, tenant_id: TenantId, dto: JobDTO, key: KeyRecord | None
     ) -> JobStatusDTO | Exception:
         try:
-            async with self._open_work(tenant_id) as work:
+            async with self.open_work(tenant_id) as work:
                 status = await work.jobs.submit_job(dto)
                 if key:
                     await work.add_keys(key)
@@ -369,20 +362,14 @@ def status_event_id(job: JobStatusDTO) -> str:
     return f"{job.run}-{job.status}"
 
 
+@dataclass(eq=False)
 class JobWatcher:
     """Watcher of job progress. Setting ``stopping`` at shutdown ends the waits early."""
 
-    def __init__(
-        self,
-        looks: JobStatusReader,
-        cache: Cache,
-        stopping: asyncio.Event,
-        poll: timedelta = POLL_INTERVAL,
-    ) -> None:
-        self._status_reader = looks
-        self._cache = cache
-        self._stopping = stopping
-        self._poll = poll
+    status_reader: JobStatusReader
+    cache: Cache
+    stopping: asyncio.Event
+    poll: timedelta = POLL_INTERVAL
 
     def new_id(self) -> JobId:
         """Return an id for a job that will be awaited. It matches `AWAITED_JOB_TOPICS`."""
@@ -393,13 +380,13 @@ class JobWatcher:
         self, tenant_id: TenantId, job_id: JobId
     ) -> AbstractAsyncContextManager[SubscriptionBuffer]:
         """Subscribe to a job's notifications, for `until_ended`."""
-        return self._cache.subscribe(topic(tenant_id, job_id))
+        return self.cache.subscribe(topic(tenant_id, job_id))
 
     def subscribe_to_text(
         self, tenant_id: TenantId, job_id: JobId
     ) -> AbstractAsyncContextManager[SubscriptionBuffer]:
         """Subscribe to a job's notifications and its text, for `stream_updates`."""
-        return self._cache.subscribe(topic(tenant_id, job_id), progress_topic(tenant_id, job_id))
+        return self.cache.subscribe(topic(tenant_id, job_id), progress_topic(tenant_id, job_id))
 
     async def until_ended(
         self,
@@ -431,9 +418,9 @@ class JobWatcher:
     ) -> JobStatusDTO:
         loop = asyncio.get_running_loop()
         while (
-            not (job.status.is_final or self._stopping.is_set()) and (now := loop.time()) < deadline
+            not (job.status.is_final or self.stopping.is_set()) and (now := loop.time()) < deadline
         ):
-            message = await subscription.next(min(timedelta(seconds=deadline - now), self._poll))
+            message = await subscription.next(min(timedelta(seconds=deadline - now), self.poll))
             job = _completed(job, message) or await self._refresh(tenant_id, job)
         return job
 
@@ -464,9 +451,9 @@ class JobWatcher:
                     last_event_id = status_event_id(job)
                     yield StatusUpdate(job)
                 while True:
-                    if job.status.is_final or loop.time() >= deadline or self._stopping.is_set():
+                    if job.status.is_final or loop.time() >= deadline or self.stopping.is_set():
                         return
-                    message = await subscription.next(self._poll)
+                    message = await subscription.next(self.poll)
                     text = None if message is None else _parse_text_update(message)
                     if text is None and updates and _is_start(message):
                         continue
@@ -483,7 +470,7 @@ class JobWatcher:
 
     async def _refresh(self, tenant_id: TenantId, known: JobStatusDTO) -> JobStatusDTO:
         try:
-            return await self._status_reader.get_uncached(tenant_id, known.job_id)
+            return await self.status_reader.get_uncached(tenant_id, known.job_id)
         except Unavailable:  # keep watching through a database restart
             return known
 

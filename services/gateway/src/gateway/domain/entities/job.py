@@ -69,9 +69,21 @@ DEFAULT_MAX_RETRIES = 3
 MAX_RETRIES_LIMIT = 20
 MAX_DEADLINE = timedelta(days=7)
 _MAX_PRIORITY = 10
-_MAX_CONTEXT_SIZE = 200_000
-_MAX_VARIABLES_SIZE = 100_000
-_MAX_METADATA_SIZE = 10_000
+_MAX_JSON_SIZES = {"context": 200_000, "variables": 100_000, "metadata": 10_000}
+_PLAIN_FIELDS = (
+    "config_name",
+    "template_name",
+    "pipeline",
+    "context",
+    "variables",
+    "needs_moderation",
+    "agent_config_name",
+    "fallback_on_error",
+    "priority",
+    "metadata",
+    "callback_url",
+    "stream",
+)
 
 
 class Job(Aggregate):
@@ -141,97 +153,56 @@ class Job(Aggregate):
     def create(
         cls,
         *,
-        tenant_id: TenantId,
-        prompt: Prompt,
-        config_name: str,
-        template_name: str,
         at: datetime | None = None,
-        pipeline: Pipeline = Pipeline.SINGLE,
-        context: Mapping[str, Any] | None = None,
-        variables: Mapping[str, Any] | None = None,
-        needs_moderation: bool = False,
-        agent_config_name: str | None = None,
-        fallback_on_error: bool = False,
-        priority: int = 0,
-        metadata: Mapping[str, Any] | None = None,
-        callback_url: str | None = None,
-        stream: bool = False,
-        max_retries: int = DEFAULT_MAX_RETRIES,
         deadline: timedelta = DEFAULT_DEADLINE,
-        retry_of: JobId | None = None,
-        batch_id: UUID | None = None,
         job_id: JobId | None = None,
-        options: JobOptions = NO_OPTIONS,
-        request_digest: UUID | None = None,
+        **request: Any,
     ) -> Job:
-        """Create a queued job.
+        """Create a queued job. ``request`` holds its fields from ``tenant_id`` to the digest.
 
         Raises:
             InvalidJob: a name, number, URL or the deadline is out of range.
             InvalidData: context, variables or metadata is too large or not plain JSON.
         """
         at = at or utc_now()
-        _check_range("priority", priority, -_MAX_PRIORITY, _MAX_PRIORITY)
-        _check_range("max_retries", max_retries, 0, MAX_RETRIES_LIMIT)
+        job = cls(id=job_id or JobId.new(), created_at=at, updated_at=at, deadline_at=at, **request)
+        job._validate(deadline)
+        job.deadline_at += deadline
+        job._record(
+            JobCreated(
+                tenant_id=job.tenant_id,
+                occurred_at=at,
+                job_id=job.id,
+                config_name=job.config_name,
+                retry_of=job.retry_of,
+                batch_id=job.batch_id,
+            )
+        )
+        return job
+
+    def _validate(self, deadline: timedelta) -> None:
+        _check_range("priority", self.priority, -_MAX_PRIORITY, _MAX_PRIORITY)
+        _check_range("max_retries", self.max_retries, 0, MAX_RETRIES_LIMIT)
         if not timedelta(seconds=1) <= deadline <= MAX_DEADLINE:
             raise InvalidJob(
                 "deadline_seconds must be between 1 and 604800", field="deadline_seconds"
             )
-        if agent_config_name is not None:
-            _validate_name(agent_config_name, field="agent_config_name")
-        if pipeline is Pipeline.SINGLE:
-            _reject_multi_options(
-                needs_moderation=needs_moderation,
-                agent_config_name=agent_config_name,
-                fallback_on_error=fallback_on_error,
-            )
-        elif options is not NO_OPTIONS:
-            _check_multi_options(options, fallback_on_error=fallback_on_error)
-        if template_name != NO_TEMPLATE or not options.messages:
-            _validate_name(template_name, field="template_name")
-
-        job = cls(
-            id=job_id or JobId.new(),
-            tenant_id=tenant_id,
-            prompt=prompt,
-            config_name=_validate_name(config_name, field="config_name"),
-            template_name=template_name,
-            created_at=at,
-            updated_at=at,
-            deadline_at=at + deadline,
-            pipeline=pipeline,
-            context=validate_json_object(
-                context or {}, field="context", max_length=_MAX_CONTEXT_SIZE
-            ),
-            variables=validate_json_object(
-                variables or {}, field="variables", max_length=_MAX_VARIABLES_SIZE
-            ),
-            needs_moderation=needs_moderation,
-            agent_config_name=agent_config_name,
-            fallback_on_error=fallback_on_error,
-            priority=priority,
-            metadata=validate_json_object(
-                metadata or {}, field="metadata", max_length=_MAX_METADATA_SIZE
-            ),
-            callback_url=None if callback_url is None else _validate_url(callback_url),
-            stream=stream,
-            retry_of=retry_of,
-            batch_id=batch_id,
-            max_retries=max_retries,
-            options=options,
-            request_digest=request_digest,
-        )
-        job._record(
-            JobCreated(
-                tenant_id=tenant_id,
-                occurred_at=at,
-                job_id=job.id,
-                config_name=job.config_name,
-                retry_of=retry_of,
-                batch_id=batch_id,
-            )
-        )
-        return job
+        if self.agent_config_name is not None:
+            _validate_name(self.agent_config_name, field="agent_config_name")
+        if self.pipeline is Pipeline.SINGLE:
+            for name in ("needs_moderation", "agent_config_name", "fallback_on_error"):
+                if getattr(self, name):
+                    raise InvalidJob(f"{name} requires pipeline=multi", field=name)
+        elif self.options is not NO_OPTIONS:
+            _check_multi_options(self.options, fallback_on_error=self.fallback_on_error)
+        if self.template_name != NO_TEMPLATE or not self.options.messages:
+            _validate_name(self.template_name, field="template_name")
+        _validate_name(self.config_name, field="config_name")
+        for name, size in _MAX_JSON_SIZES.items():
+            given = getattr(self, name) or {}
+            setattr(self, name, validate_json_object(given, field=name, max_length=size))
+        if self.callback_url is not None:
+            _validate_url(self.callback_url)
 
     def copy_for_retry(self, *, at: datetime) -> Job:
         """Create a new job with the same request and time limit, outside any batch.
@@ -242,21 +213,10 @@ class Job(Aggregate):
         if not self.status.is_final:
             raise JobNotFinished(status=self.status)
         return Job.create(
+            **plain_fields(self),
             tenant_id=self.tenant_id,
             prompt=self.prompt,
-            config_name=self.config_name,
-            template_name=self.template_name,
             at=at,
-            pipeline=self.pipeline,
-            context=self.context,
-            variables=self.variables,
-            needs_moderation=self.needs_moderation,
-            agent_config_name=self.agent_config_name,
-            fallback_on_error=self.fallback_on_error,
-            priority=self.priority,
-            metadata=self.metadata,
-            callback_url=self.callback_url,
-            stream=self.stream,
             max_retries=self.max_retries,
             deadline=self.deadline_at - self.created_at,
             retry_of=self.id,
@@ -374,18 +334,16 @@ class Job(Aggregate):
         )
 
 
-def _validate_name(text: str, *, field: str) -> str:
+def plain_fields(source: object) -> dict[str, Any]:
+    """Return the fields that pass unchanged from a submission to its job, row and retry."""
+    return {name: getattr(source, name) for name in _PLAIN_FIELDS}
+
+
+def _validate_name(text: str, *, field: str) -> None:
     if not 1 <= len(text) <= limits.CONFIG_NAME or text != text.strip() or not text.isprintable():
         raise InvalidJob(
             f"{field} must have 1 to {limits.CONFIG_NAME} printable characters", field=field
         )
-    return text
-
-
-def _reject_multi_options(**options: object) -> None:
-    for name, value in options.items():
-        if value:
-            raise InvalidJob(f"{name} requires pipeline=multi", field=name)
 
 
 def _check_multi_options(options: JobOptions, *, fallback_on_error: bool) -> None:
@@ -405,7 +363,7 @@ def _check_range(field: str, value: int, minimum: int, maximum: int) -> None:
         raise InvalidJob(f"{field} must be between {minimum} and {maximum}", field=field)
 
 
-def _validate_url(text: str) -> str:
+def _validate_url(text: str) -> None:
     """Validate the URL's syntax. Its address is checked at delivery, because DNS can change."""
     invalid = InvalidJob("callback_url must be an http or https URL", field="callback_url")
     if len(text) > limits.URL or not text.isascii() or not text.isprintable() or " " in text:
@@ -418,4 +376,3 @@ def _validate_url(text: str) -> str:
         raise invalid from error
     if parts.scheme not in ("http", "https") or not host or parts.username is not None:
         raise invalid
-    return text

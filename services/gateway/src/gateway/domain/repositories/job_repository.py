@@ -46,7 +46,7 @@ class JobFilter:
 class JobBatch:
     """Jobs that were submitted together, with counts by status."""
 
-    id: UUID
+    batch_id: UUID
     total: int
     metadata: Mapping[str, Any]
     created_at: datetime
@@ -55,6 +55,8 @@ class JobBatch:
     cost_nanos: int = 0
     """Of its jobs and their retries."""
     cancelled_at: datetime | None = None
+    job_ids: tuple[JobId, ...] = ()
+    """In submission order. Set only in the response to the submission."""
 
     @property
     def finished(self) -> int:

@@ -1,6 +1,7 @@
 """API keys in PostgreSQL. Lookups use the `ingest` role, as the tenant is not known yet."""
 
 from collections.abc import Sequence
+from dataclasses import asdict
 from uuid import UUID
 
 from sqlalchemy import insert, or_, select, text, update
@@ -64,16 +65,7 @@ class SqlApiKeyStore:
         return from_row(StoredKey, row._mapping, tenant_slug=row.slug, scopes=tuple(row.scopes))
 
     async def add(self, key: NewApiKey) -> None:
-        row = {
-            "id": key.id,
-            "tenant_id": key.tenant_id,
-            "name": key.name,
-            "prefix": key.prefix,
-            "digest": key.digest,
-            "scopes": [str(scope) for scope in key.scopes],
-            "expires_at": key.expires_at,
-            "created_by": key.created_by,
-        }
+        row = asdict(key) | {"scopes": [str(scope) for scope in key.scopes]}
         if key.tenant_id is None:
             async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
                 await connection.execute(insert(api_keys).values(row))

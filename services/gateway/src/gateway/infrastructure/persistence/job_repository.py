@@ -24,7 +24,7 @@ from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 
 from gateway.application.ports.idempotency import KeyRecord
-from gateway.domain.entities.job import Job, JobNotFound, Pipeline
+from gateway.domain.entities.job import Job, JobNotFound, Pipeline, plain_fields
 from gateway.domain.repositories.job_repository import (
     BatchCancelled,
     BatchNotFound,
@@ -260,7 +260,7 @@ class SqlJobRepository:
         return JobBatch(
             cost_nanos=int(await self._tx.connection.scalar(cost) or 0),
             cancelled_at=batch.cancelled_at,
-            id=UUID(str(batch.id)),
+            batch_id=batch_id,
             total=batch.total,
             metadata=batch.metadata,
             created_at=batch.created_at,
@@ -346,21 +346,9 @@ def _conditions(filters: JobFilter) -> list[ColumnElement[bool]]:
 
 
 def _insert_values(job: Job) -> dict[str, Any]:
-    values = {
+    values = plain_fields(job) | {
         "id": job.id,
         "prompt": job.prompt.content,
-        "config_name": job.config_name,
-        "template_name": job.template_name,
-        "pipeline": job.pipeline,
-        "context": job.context,
-        "variables": job.variables,
-        "needs_moderation": job.needs_moderation,
-        "agent_config_name": job.agent_config_name,
-        "fallback_on_error": job.fallback_on_error,
-        "stream": job.stream,
-        "priority": job.priority,
-        "metadata": job.metadata,
-        "callback_url": job.callback_url,
         "retry_of": job.retry_of,
         "batch_id": job.batch_id,
         "max_retries": job.max_retries,

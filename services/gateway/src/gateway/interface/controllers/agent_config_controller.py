@@ -15,7 +15,7 @@ from gateway.interface.schemas.common import (
     Limit,
     PageOf,
     page_of,
-    set_etag,
+    with_etag,
 )
 from gateway.interface.schemas.llm.models import (
     AgentConfigBody,
@@ -126,5 +126,4 @@ async def roll_back_agent_config(
 
 
 def _to_response(agent: AgentConfig, response: Response) -> AgentConfigResponse:
-    set_etag(response, agent.version)
-    return AgentConfigResponse.of(agent)
+    return AgentConfigResponse.of(with_etag(response, agent))

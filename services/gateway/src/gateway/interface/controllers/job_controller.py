@@ -10,7 +10,7 @@ from fastapi import APIRouter, Depends, Header, Query, Request, Response
 from fastapi.sse import EventSourceResponse, ServerSentEvent
 from pydantic import BeforeValidator
 
-from gateway.application.dto.job_dto import BatchDTO, JobStatusDTO
+from gateway.application.dto.job_dto import JobStatusDTO
 from gateway.application.ports.idempotency import KeyRecord, KeyRecordFactory, StoredResponse
 from gateway.application.services.job_service import JobUnitOfWorkFactory, cancel_batch
 from gateway.application.services.jobs import (
@@ -23,7 +23,7 @@ from gateway.application.services.jobs import (
 )
 from gateway.crm.dependencies import CallerTenant, Service, get_container
 from gateway.domain.entities.api_key import Scope
-from gateway.domain.repositories.job_repository import JobFilter
+from gateway.domain.repositories.job_repository import JobBatch, JobFilter
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.interface.errors import errors
@@ -340,7 +340,7 @@ def job_key(key: KeyRecordFactory, job_id: JobId) -> KeyRecord:
     return key(StoredResponse(status=202, body=encode_json({"job_id": str(job_id)})))
 
 
-def _batch_key(key: KeyRecordFactory, batch: BatchDTO) -> KeyRecord:
+def _batch_key(key: KeyRecordFactory, batch: JobBatch) -> KeyRecord:
     body = BatchAccepted.of(batch).model_dump_json().encode()
     headers = {"content-type": "application/json", "location": _batch_url(batch)}
     return key(StoredResponse(status=202, body=body, headers=headers))
@@ -379,7 +379,7 @@ def job_url(job: JobStatusDTO) -> str:
     return f"/v1/jobs/{job.job_id}"
 
 
-def _batch_url(batch: BatchDTO) -> str:
+def _batch_url(batch: JobBatch) -> str:
     return f"/v1/batches/{batch.batch_id}"
 
 

@@ -15,7 +15,7 @@ from gateway.interface.schemas.common import (
     Limit,
     PageOf,
     page_of,
-    set_etag,
+    with_etag,
 )
 from gateway.interface.schemas.llm.models import (
     LLMConfigBody,
@@ -131,5 +131,4 @@ async def test_llm_config(name: str, tenant: Tester, models: Service[LLMConfigs]
 
 
 def _to_response(config: LLMConfig, response: Response) -> LLMConfigResponse:
-    set_etag(response, config.version)
-    return LLMConfigResponse.of(config)
+    return LLMConfigResponse.of(with_etag(response, config))

@@ -15,7 +15,7 @@ from gateway.interface.schemas.common import (
     Limit,
     PageOf,
     page_of,
-    set_etag,
+    with_etag,
 )
 from gateway.interface.schemas.llm import models as schemas
 from llm_worker.domain.entities.prompt_template import PromptTemplate
@@ -39,9 +39,7 @@ async def create_prompt_template(
     It overrides a platform template of the same name. Returns 409 `prompt_template_exists` if you
     already have one with this name and 422 `invalid_template` for a syntax error.
     """
-    template = await templates.create(
-        tenant, body.name, body=body.body, description=body.description, publish=body.publish
-    )
+    template = await templates.create(body.template(tenant, body.name), publish=body.publish)
     response.headers["location"] = f"/v1/prompt-templates/{template.name}"
     return _to_response(template, response)
 
@@ -81,12 +79,7 @@ async def save_prompt_template(
     Returns 422 `invalid_template` for a syntax error.
     """
     template = await templates.update(
-        tenant,
-        name,
-        body=body.body,
-        description=body.description,
-        publish=body.publish,
-        expected_version=expected,
+        body.template(tenant, name), publish=body.publish, expected_version=expected
     )
     return _to_response(template, response)
 
@@ -156,5 +149,4 @@ async def render_prompt_template(
 
 
 def _to_response(template: PromptTemplate, response: Response) -> schemas.PromptTemplateResponse:
-    set_etag(response, template.version)
-    return schemas.PromptTemplateResponse.of(template)
+    return schemas.PromptTemplateResponse.of(with_etag(response, template))

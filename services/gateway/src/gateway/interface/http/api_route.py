@@ -131,9 +131,10 @@ class ApiRoute(PrefilteredRoute):
         return enter
 
 
-def tenant_router(path: str, *, tag: str) -> APIRouter:
-    """Create the router of a shop's REST routes below ``path``."""
-    return APIRouter(prefix="/v1/crm/tenants/{tenant_id}" + path, tags=[tag], route_class=ApiRoute)
+def tenant_router(path: str, *, tag: str, **options: Any) -> APIRouter:
+    """Create the router of a shop's REST routes below ``path``, with `APIRouter`'s options."""
+    prefix = "/v1/crm/tenants/{tenant_id}" + path
+    return APIRouter(prefix=prefix, tags=[tag], route_class=ApiRoute, **options)
 
 
 async def authenticate(request: Request) -> Caller:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Container
 from datetime import UTC, datetime
-from typing import Annotated, Any, ClassVar, Literal, NoReturn, Self, cast
+from typing import Annotated, Any, ClassVar, Literal, NoReturn, Protocol, Self, cast
 
 from fastapi import Depends, Header, Query, Response
 from pydantic import (
@@ -198,9 +198,15 @@ Cursor = Annotated[
 ]
 
 
-def set_etag(response: Response, version: int) -> None:
-    """Set the ETag that a later update can send as ``If-Match``."""
-    response.headers["etag"] = f'"{version}"'
+class _Versioned(Protocol):
+    @property
+    def version(self) -> int: ...
+
+
+def with_etag[T: _Versioned](response: Response, resource: T) -> T:
+    """Return the resource, and set the ETag that a later update can send as ``If-Match``."""
+    response.headers["etag"] = f'"{resource.version}"'
+    return resource
 
 
 def expected_version(

@@ -15,7 +15,7 @@ from commerce_agent.domain.value_objects.custom_tool import (
     ToolDefinition,
 )
 from commerce_agent.domain.value_objects.text import line, lines
-from gateway.interface.schemas.common import RequestBody
+from gateway.interface.schemas.common import RequestBody, from_attributes
 from shared.kernel import limits
 from shared.kernel.json_codec import decode_json
 
@@ -127,9 +127,6 @@ class ToolTrialResponse(BaseModel):
 
     @classmethod
     def of(cls, response: ToolResponse) -> Self:
-        return cls(
-            failure=response.failure,
-            status=response.status,
-            milliseconds=response.milliseconds,
-            data=None if response.failure else read_result(response.body),
+        return from_attributes(
+            cls, response, data=None if response.failure else read_result(response.body)
         )

@@ -42,19 +42,7 @@ class PlacesBody(RequestBody):
     postal_codes: Places = Field(default=[], description="`x` stands for any digit: `401xx`.")
 
     def area(self) -> Area:
-        return Area(
-            cities=tuple(self.cities),
-            districts=tuple(self.districts),
-            postal_codes=tuple(self.postal_codes),
-        )
-
-    @classmethod
-    def of(cls, area: Area) -> PlacesBody:
-        return cls(
-            cities=list(area.cities),
-            districts=list(area.districts),
-            postal_codes=list(area.postal_codes),
-        )
+        return Area(**{name: tuple(places) for name, places in self})
 
 
 class ZoneBody(RequestBody):
@@ -75,7 +63,7 @@ class ZoneBody(RequestBody):
 
     @classmethod
     def of(cls, zone: Zone) -> ZoneBody:
-        return from_attributes(cls, zone, area=PlacesBody.of(zone.area))
+        return from_attributes(cls, zone, area=from_attributes(PlacesBody, zone.area))
 
 
 class DeliveryRulesBody(RequestBody):
@@ -111,7 +99,7 @@ class DeliveryRulesBody(RequestBody):
         return from_attributes(
             cls,
             rules,
-            area=PlacesBody.of(rules.area),
+            area=from_attributes(PlacesBody, rules.area),
             zones=[ZoneBody.of(each) for each in rules.zones],
             lead_minutes=rules.lead_time // timedelta(minutes=1),
         )

@@ -16,7 +16,14 @@ from commerce_agent.domain.value_objects.deposits import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, MoneyAccountId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
-from gateway.interface.schemas.common import Moment, MoneyAmount, PageOf, RequestBody, ResponseBody
+from gateway.interface.schemas.common import (
+    Moment,
+    MoneyAmount,
+    PageOf,
+    RequestBody,
+    ResponseBody,
+    from_attributes,
+)
 from gateway.interface.schemas.money import AmountInput, MinorUnitsInput, MoneyInput
 from shared.kernel import limits
 
@@ -76,12 +83,10 @@ class DepositSettingsBody(RequestBody):
 
     @classmethod
     def of(cls, settings: DepositSettings) -> DepositSettingsBody:
-        return cls(
+        return from_attributes(
+            cls,
+            settings,
             rule=DepositRuleBody.model_validate(settings.rule) if settings.rule else None,
-            min_total=settings.min_total,
-            made_to_order_only=settings.made_to_order_only,
-            approval_above=settings.approval_above,
-            round_to=settings.round_to,
             due_days=settings.due_days or DEFAULT_DUE_DAYS,
             due_by_ready_day=settings.due_days is None,
         )

@@ -66,12 +66,9 @@ class OptionGroupBody(RequestBody):
             named = (group for group in stored if group.name.casefold() == self.name.casefold())
             multiple = self.multiple or self.exactly is not None
             by_count = is_charged_by_count(multiple=multiple, earlier=next(named, None))
-        return OptionGroup(
-            name=self.name,
+        return self.build(
+            OptionGroup,
             choices=tuple(each.choice(currency) for each in self.choices),
-            required=self.required,
-            multiple=self.multiple,
-            exactly=self.exactly,
             by_count=by_count,
         )
 

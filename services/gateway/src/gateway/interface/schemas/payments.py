@@ -1,7 +1,7 @@
 """Request and response schemas for payments, refunds and reconciliations."""
 
 from datetime import date, datetime
-from typing import Annotated, Self
+from typing import Annotated, Any, Self
 
 from pydantic import Field, model_validator
 
@@ -11,7 +11,13 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId, RefundId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod, PaymentStatus
 from commerce_agent.domain.value_objects.pricing import RefundItems
-from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, from_attributes
+from gateway.interface.schemas.common import (
+    MoneyAmount,
+    RequestBody,
+    ResponseBody,
+    from_attributes,
+    read_fields,
+)
 from gateway.interface.schemas.money import MoneyInput
 from gateway.interface.schemas.pricing import RefundLine
 from gateway.interface.schemas.units import cap_items, exact_or
@@ -71,6 +77,11 @@ class Refund(RefundWay):
         if "items" in self.model_fields_set and self.amount is None and not self.chosen_items():
             raise ValueError("name at least one item, or leave items out to refund everything")
         return self
+
+    def terms(self) -> dict[str, Any]:
+        """Return the arguments that the refund of a payment and of an order share."""
+        plain = read_fields(self, Refund, but=("items", "shipping", "fees"))
+        return plain | {"items": self.chosen_items()}
 
     def cap_items(self, order: Order) -> None:
         left = {line.id: line.quantity for line in order.refunds.remaining(order.lines)}

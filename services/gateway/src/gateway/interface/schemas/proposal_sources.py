@@ -7,7 +7,7 @@ from pydantic import Field
 
 from commerce_agent.domain.services.proposals.transcript import UnreadReason
 from commerce_agent.infrastructure.persistence.proposals.queries import QuotedMessage
-from gateway.interface.schemas.common import ResponseBody
+from gateway.interface.schemas.common import ResponseBody, from_attributes
 
 
 class ProposalSourceResponse(ResponseBody):
@@ -24,13 +24,11 @@ class ProposalSourceResponse(ResponseBody):
 
     @classmethod
     def of(cls, message: QuotedMessage) -> Self:
-        return cls(
+        return from_attributes(
+            cls,
+            message,
             message_id=message.id,
-            is_from_customer=message.is_from_customer,
             transcript=message.text if message.is_spoken else None,
-            post=message.post,
-            has_picture=message.has_picture,
-            has_audio=message.has_audio,
         )
 
 

@@ -54,27 +54,14 @@ class _Receipt(RequestBody):
     honour_voucher: bool = Field(default=False, description=_HONOUR)
 
     def options(self) -> ReceiptOptions:
-        return ReceiptOptions(
-            note=self.note,
-            allow_overpayment=self.allow_overpayment,
-            allow_partial=self.allow_partial,
-            accept_near=self.accept_near,
-            answer=self.answer,
-            fee=self.fee.money() if self.fee else None,
-            fee_includes_shipping=self.fee_includes_shipping,
-            paid_at=self.paid_at,
-            paid_into=self.paid_into,
-            honour_voucher=self.honour_voucher,
-        )
+        fee = self.fee.money() if self.fee else None
+        return self.build(ReceiptOptions, but=("method", "amount", "orders"), fee=fee)
 
 
 class PaymentRecord(_Receipt):
     """Money that the shop received outside a provider."""
 
     as_unapplied: bool = Field(default=False, description=_UNAPPLIED)
-
-    def options(self) -> ReceiptOptions:
-        return {**super().options(), "as_unapplied": self.as_unapplied}
 
 
 class DebtPaymentRecord(_Receipt):

@@ -155,11 +155,10 @@ class SellingBody(RequestBody):
 
     @classmethod
     def of(cls, rules: SellingRules) -> SellingBody:
-        return cls(
-            order_prefix=rules.order_prefix,
+        return from_attributes(
+            cls,
+            rules,
             hold_minutes=rules.hold // timedelta(minutes=1),
-            most_per_line=rules.most_per_line,
-            most_holds=rules.most_holds,
             shipping=ShippingBody.of(rules.shipping),
             remind_minutes=rules.remind_before // timedelta(minutes=1),
             quiet_hours=QuietHoursBody.of(rules.quiet_hours),

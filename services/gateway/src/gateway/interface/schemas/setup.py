@@ -9,7 +9,7 @@ from commerce_agent.application.services.tenants import AiBehaviour
 from commerce_agent.domain.entities.tenant import Tenant, Tone
 from gateway.application.services.setup.public_address import AddressState
 from gateway.interface.schemas.channels import AiModeFields
-from gateway.interface.schemas.common import RequestBody, ResponseBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody, from_attributes
 from gateway.interface.schemas.helpdesk.service import ServiceBody, ShiftBody
 from gateway.interface.schemas.llm.models import SeesImages
 from shared.kernel import limits
@@ -94,30 +94,26 @@ class AiBehaviourBody(RequestBody):
     )
 
     def behaviour(self) -> AiBehaviour:
-        return AiBehaviour(
-            persona=self.persona,
-            tone=self.tone,
+        return self.build(
+            AiBehaviour,
+            but=("ai_returns_after",),
             hand_over_rules=tuple(self.hand_over_rules),
             hand_over_words=tuple(self.hand_over_words),
             returns_after=self.ai_returns_after * _MINUTE if self.ai_returns_after else None,
             instructions=None if self.instructions is None else tuple(self.instructions),
-            explains_lost_sales=self.explains_lost_sales,
-            gives_advice=self.gives_advice,
         )
 
     @classmethod
     def of(cls, tenant: Tenant) -> AiBehaviourBody:
         behaviour = AiBehaviour.of(tenant)
         pause = behaviour.returns_after
-        return cls(
-            persona=behaviour.persona,
-            tone=behaviour.tone,
+        return from_attributes(
+            cls,
+            behaviour,
             hand_over_rules=list(behaviour.hand_over_rules),
             hand_over_words=list(behaviour.hand_over_words),
             ai_returns_after=pause // _MINUTE if pause else None,
             instructions=list(tenant.profile.instructions),
-            explains_lost_sales=behaviour.explains_lost_sales,
-            gives_advice=behaviour.gives_advice,
         )
 
 

@@ -42,20 +42,7 @@ class ShopResponse(ResponseBody):
     @classmethod
     def of(cls, shop: SimulatedShop) -> ShopResponse:
         label = "offline demo model" if shop.offline else shop.model
-        return cls(**{name: getattr(shop, name) for name in _SHOP_FIELDS}, label=label)
-
-
-_SHOP_FIELDS = (
-    "tenant_id",
-    "slug",
-    "name",
-    "channel_id",
-    "language",
-    "model",
-    "offline",
-    "catalogue_path",
-    "timezone",
-)
+        return from_attributes(cls, shop, label=label)
 
 
 class SimulatorInfoResponse(ResponseBody):

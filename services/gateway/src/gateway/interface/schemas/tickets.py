@@ -64,13 +64,10 @@ class TicketCreate(LinksBody):
 
     def draft(self) -> TicketDraft:
         """Build the draft. Raises `BadText`."""
-        return TicketDraft(
-            subject=self.subject,
-            description=self.description,
-            priority=self.priority,
+        return self.build(
+            TicketDraft,
+            but=("conversation_id", "customer_id", "order_id"),
             links=self.links(),
-            board_id=self.board_id,
-            assignee=self.assignee,
             checklist=tuple(item.item() for item in self.checklist),
         )
 

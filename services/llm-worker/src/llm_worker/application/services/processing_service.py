@@ -1,7 +1,7 @@
 """Job processing: select the models, render the prompts and run the agents."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import field, replace
+from dataclasses import KW_ONLY, dataclass, field, replace
 from datetime import timedelta
 from typing import Any, Protocol
 
@@ -82,6 +82,7 @@ class LLMRunner(Protocol):
     ) -> tuple[str, int, AgentType]: ...
 
 
+@dataclass(eq=False)
 class ProcessingService:
     """Runs tenants' prompts. The caller decides whether a failure is retried.
 
@@ -91,18 +92,11 @@ class ProcessingService:
         DomainError: the job names a missing model, template or variable.
     """
 
-    def __init__(
-        self,
-        setups: LLMSettingsSource,
-        llm_runner: LLMRunner,
-        *,
-        versions: TemplateVersions | None = None,
-        files: JobFiles | None = None,
-    ) -> None:
-        self._settings = setups
-        self._versions = versions
-        self._files = files
-        self._llm_runner = llm_runner
+    settings: LLMSettingsSource
+    llm_runner: LLMRunner
+    _: KW_ONLY
+    versions: TemplateVersions | None = None
+    files: JobFiles | None = None
 
     async def process(
         self,
@@ -126,7 +120,7 @@ class ProcessingService:
             options = replace(options, messages=messages_of(request.prompt, request.context))
         tokens = estimated_tokens([system_prompt]) + _input_tokens(request.prompt, options)
         config, *fallbacks = settings.chain(request.config_name, prompt_tokens=tokens)
-        text, tokens = await self._llm_runner.run(
+        text, tokens = await self.llm_runner.run(
             config,
             system_prompt,
             request.prompt,
@@ -165,7 +159,7 @@ class ProcessingService:
             for kind, agent in configs.items()
         }
         config = settings.chain(request.config_name, prompt_tokens=prompt_tokens)[0]
-        text, tokens, agent_type = await self._llm_runner.run_multi_agent(
+        text, tokens, agent_type = await self.llm_runner.run_multi_agent(
             config,
             agents,
             request.prompt,
@@ -191,9 +185,9 @@ class ProcessingService:
         version = request.options.template_version
         needed = None if name == NO_TEMPLATE or version else name
         tenant_id = request.tenant_id
-        settings = await settings_with_model(self._settings, tenant_id, request.config_name, needed)
-        if version and self._versions:
-            return settings, await self._versions.get(tenant_id, name, version)
+        settings = await settings_with_model(self.settings, tenant_id, request.config_name, needed)
+        if version and self.versions:
+            return settings, await self.versions.get(tenant_id, name, version)
         if name == NO_TEMPLATE:
             return settings, None
         return settings, (await self._with_batch_templates(settings, request)).template(name)
@@ -201,25 +195,25 @@ class ProcessingService:
     async def _with_batch_templates(
         self, settings: TenantLLMSettings, request: ProcessingRequest
     ) -> TenantLLMSettings:
-        if request.batch_id is None or self._versions is None:
+        if request.batch_id is None or self.versions is None:
             return settings
-        fixed = await self._versions.of_batch(request.tenant_id, request.batch_id)
+        fixed = await self.versions.of_batch(request.tenant_id, request.batch_id)
         return replace(settings, templates={**settings.templates, **fixed})
 
     async def _with_files(self, request: ProcessingRequest) -> JobOptions:
         options = request.options
-        if self._files is None or not options.file_paths:
+        if self.files is None or not options.file_paths:
             return options
-        return await self._files.load(request.tenant_id, options)
+        return await self.files.load(request.tenant_id, options)
 
     async def _settings_with_agents(self, request: ProcessingRequest) -> TenantLLMSettings:
         """Return the tenant's settings, reloading them if the requested agents are missing."""
-        settings = await settings_with_model(self._settings, request.tenant_id, request.config_name)
+        settings = await settings_with_model(self.settings, request.tenant_id, request.config_name)
         name = request.agent_config_name
         if name is None or settings.has_agents(name):
             return settings
 
-        settings = await self._settings.of(request.tenant_id, fresh=True)
+        settings = await self.settings.of(request.tenant_id, fresh=True)
         if not settings.has_agents(name):
             raise AgentConfigNotFound(f"There is no agent configuration named {name}")
         return settings

@@ -49,41 +49,36 @@ class BackoffConfig:
         )
 
 
+@dataclass(eq=False, kw_only=True)
 class RetryBudget:
     """A cap on retries to a provider: 10% of the last minute's first attempts, or ``floor``.
 
     It keeps retries from multiplying the traffic during an outage.
     """
 
-    def __init__(
-        self,
-        *,
-        share: float = 0.1,
-        floor: int = _DEFAULT_FLOOR,
-        window_seconds: float = 60.0,
-        monotonic: Monotonic = time.monotonic,
-    ) -> None:
-        self._share = share
-        self._floor = floor
-        self._window = window_seconds
-        self._monotonic = monotonic
+    share: float = 0.1
+    floor: int = _DEFAULT_FLOOR
+    window_seconds: float = 60.0
+    monotonic: Monotonic = time.monotonic
+
+    def __post_init__(self) -> None:
         self._first_attempts: deque[float] = deque()
         self._retries: deque[float] = deque()
 
     def first_attempt(self) -> None:
         self._drop_expired()
-        self._first_attempts.append(self._monotonic())
+        self._first_attempts.append(self.monotonic())
 
     def take(self) -> bool:
         """Spend one retry if there is one left."""
         self._drop_expired()
-        if len(self._retries) >= max(self._floor, self._share * len(self._first_attempts)):
+        if len(self._retries) >= max(self.floor, self.share * len(self._first_attempts)):
             return False
-        self._retries.append(self._monotonic())
+        self._retries.append(self.monotonic())
         return True
 
     def _drop_expired(self) -> None:
-        cutoff = self._monotonic() - self._window
+        cutoff = self.monotonic() - self.window_seconds
         for timestamps in (self._first_attempts, self._retries):
             while timestamps and timestamps[0] <= cutoff:
                 timestamps.popleft()

@@ -254,35 +254,25 @@ class ModelCaller:
         return breaker, self._budgets.of(f"{config.provider}:{account}", floor=floor)
 
 
+@dataclass(eq=False)
 class _Run:
     """The state of one `ModelCaller.call`: its deadline, attempts and usage."""
 
-    def __init__(
-        self,
-        caller: ModelCaller,
-        messages: list[BaseMessage],
-        tools: ToolSet,
-        deadline: timedelta,
-        chat: bool,
-        max_retries: int,
-        attempts: list[Attempt],
-        speaker: str,
-        stream: TextStream | None,
-        end_user: str | None,
-        job: JobCall | None,
-    ) -> None:
-        self._caller = caller
-        self._max_retries = max_retries
-        self._all_attempts = attempts
-        self._speaker = speaker
-        self._stream = stream
-        self._end_user = end_user
-        self._job = job
-        self._messages = messages
-        self._tools = tools
-        self._started = caller._monotonic()
-        self._end = self._started + deadline.total_seconds()
-        self._chat = chat
+    caller: ModelCaller
+    messages: list[BaseMessage]
+    tools: ToolSet
+    deadline: timedelta
+    chat: bool
+    max_retries: int
+    all_attempts: list[Attempt]
+    speaker: str
+    stream: TextStream | None
+    end_user: str | None
+    job: JobCall | None
+
+    def __post_init__(self) -> None:
+        self._started = self.caller._monotonic()
+        self._end = self._started + self.deadline.total_seconds()
         self._attempts = 0
         self._tokens_in = self._tokens_out = self._cost = 0
 
@@ -290,7 +280,7 @@ class _Run:
         self, config: LLMConfig, following: LLMConfig | None, max_wait: timedelta
     ) -> ModelReply:
         """Call one configuration, ending its retries in time for a call to ``following``."""
-        caller = self._caller
+        caller = self.caller
         self._tokens_in = self._tokens_out = self._cost = 0
         await caller.factory.load(config.provider)
         await load_price_list(config)
@@ -305,7 +295,7 @@ class _Run:
         once = partial(self._once, config, model, breaker, end)
         return await retry_with_backoff(
             partial(self._until_usable, once, config, budget),
-            self._max_retries,
+            self.max_retries,
             caller._backoff,
             deadline=self._until(end),
             budget=budget,
@@ -332,13 +322,13 @@ class _Run:
 
     def _reject_unusable(self, reply: ModelReply, config: LLMConfig) -> bool:
         """Return whether the completion is unusable, and if so record that on its attempt."""
-        is_as_asked = self._job and self._job.has_own_limit and reply.is_cut_off
+        is_as_asked = self.job and self.job.has_own_limit and reply.is_cut_off
         if reply.completion.tool_calls or is_as_asked:
             return False
         result = validate_response(reply.completion.text, config.min_answer_length)
         if result.quality not in _UNUSABLE:
             return False
-        self._all_attempts[-1] = self._all_attempts[-1].rejected(InvalidResponse(result.reason))
+        self.all_attempts[-1] = self.all_attempts[-1].rejected(InvalidResponse(result.reason))
         return True
 
     async def _once(
@@ -350,14 +340,14 @@ class _Run:
             if breaker.state is CircuitState.OPEN:  # it will be rejected, so do not wait for a slot
                 return await breaker.call(attempt)
             waiting = meters_of(config.provider, str(config.model)).waiting
-            limiter = self._caller.limiter
+            limiter = self.caller.limiter
             async with limiter.slot(breaker.name, within=self._until(end), waiting=waiting):
                 return await breaker.call(attempt)
         except CompletionTooLarge:  # treated as empty; the recorded attempt has the real error
             return ModelReply(_NOTHING, self._record(config), AIMessage(""))
 
     async def _attempt(self, config: LLMConfig, model: PreparedModel) -> ModelReply:
-        started = self._caller._monotonic()
+        started = self.caller._monotonic()
         started_at = utc_now()
         limit, is_conclusive = self._attempt_timeout(config, self._end - started)
         name = str(config.model)
@@ -374,10 +364,10 @@ class _Run:
             message = await with_timeout(
                 self._request(config, model), limit, f"The model {config.name}"
             )
-            usage = usage_of(message, self._messages)  # a refusal is billed too
+            usage = usage_of(message, self.messages)  # a refusal is billed too
             cost = _cost_of(config, usage, started_at)
             completion = self._read(config, model, message)
-            if not self._chat:
+            if not self.chat:
                 output = _output_of(completion, _finish_reason(message))
             _check_ending(message)
             outcome = "ok"
@@ -390,13 +380,13 @@ class _Run:
             log.warning("model_call_failed", config=config.name, model=name, code=outcome)
             raise error from exc
         finally:
-            seconds = self._caller._monotonic() - started
+            seconds = self.caller._monotonic() - started
             meters.in_flight -= 1
             meters.count(outcome, seconds, usage.input, usage.output)
             trace_model_call(config, outcome, seconds, usage)
-            self._all_attempts.append(
+            self.all_attempts.append(
                 Attempt(
-                    agent=self._speaker,
+                    agent=self.speaker,
                     config_name=config.name,
                     model=name,
                     started_at=started_at,
@@ -418,27 +408,27 @@ class _Run:
         return ModelReply(completion, self._record(config), message)
 
     def _request(self, config: LLMConfig, model: PreparedModel) -> Awaitable[AIMessage]:
-        stream = self._stream
+        stream = self.stream
         if stream is not None and config.has_inline_reasoning:
             stream = CompletionStream(stream, expects_reasoning=model.reasons_without_mark)
         if stream is not None:
             stream.begin(config.name)
-        messages = messages_for_model(config, self._messages)
+        messages = messages_for_model(config, self.messages)
         parameters: Mapping[str, Any] = {}
-        if self._job is not None:
-            parameters = {"is_job": True} if config.provider.is_offline else self._job.parameters
+        if self.job is not None:
+            parameters = {"is_job": True} if config.provider.is_offline else self.job.parameters
         return model.ask(
-            messages, self._tools, stream, end_user=self._end_user, parameters=parameters
+            messages, self.tools, stream, end_user=self.end_user, parameters=parameters
         )
 
     def _read(self, config: LLMConfig, model: PreparedModel, message: AIMessage) -> Completion:
-        if self._job is None:
-            return self._tools.read(message)
+        if self.job is None:
+            return self.tools.read(message)
         completion = read_as_written(message, has_inline_reasoning=config.has_inline_reasoning)
         is_unmarked = bool(completion.reasoning) and has_unmarked_start(message.text)
         # an answer that a schema or a limit has shaped says nothing about the next one
         is_whole = ending_of(_finish_reason(message)) is Ending.WHOLE
-        if is_unmarked or (is_whole and not self._tools.names):
+        if is_unmarked or (is_whole and not self.tools.names):
             model.reasons_without_mark = is_unmarked
         return completion
 
@@ -451,12 +441,12 @@ class _Run:
 
     def _max_timeout(self, config: LLMConfig) -> float:
         """Return the configured timeout of one attempt, in seconds."""
-        settings = self._caller._settings
+        settings = self.caller._settings
         own = config.timeout or settings.llm_default_timeout_seconds
-        return (min(own, settings.llm_chat_timeout_seconds) if self._chat else own).total_seconds()
+        return (min(own, settings.llm_chat_timeout_seconds) if self.chat else own).total_seconds()
 
     def _until(self, end: float) -> timedelta:
-        return timedelta(seconds=end - self._caller._monotonic())
+        return timedelta(seconds=end - self.caller._monotonic())
 
     def _record(self, config: LLMConfig) -> CallRecord:
         return CallRecord(
@@ -466,7 +456,7 @@ class _Run:
             tokens_in=self._tokens_in,
             tokens_out=self._tokens_out,
             cost_nanos=self._cost,
-            milliseconds=round((self._caller._monotonic() - self._started) * 1000),
+            milliseconds=round((self.caller._monotonic() - self._started) * 1000),
         )
 
 

@@ -6,6 +6,7 @@ allowed transitions.
 
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import fields
 from datetime import timedelta
 from itertools import count
 from typing import Any, NamedTuple
@@ -607,20 +608,10 @@ def _run_values(job: RunningJob, record: RunRecord) -> dict[str, Any]:
     }
 
 
+_UNSTORED = ("reasoning", "is_platform_model", "is_unpriced")
+_ATTEMPT_COLUMNS = [each.name for each in fields(Attempt) if each.name not in _UNSTORED]
+
+
 def _attempt_row(number: int, attempt_id: UUID, attempt: Attempt) -> dict[str, Any]:
-    return {
-        "id": attempt_id,
-        "number": number,
-        "agent": attempt.agent,
-        "config_name": attempt.config_name,
-        "model": attempt.model,
-        "started_at": attempt.started_at,
-        "milliseconds": attempt.milliseconds,
-        "tokens_in": attempt.tokens_in,
-        "tokens_out": attempt.tokens_out,
-        "cost_nanos": attempt.cost_nanos,
-        "outcome": attempt.outcome,
-        "error": attempt.error,
-        "output": attempt.output,
-        "verdict": attempt.verdict,
-    }
+    stored = {name: getattr(attempt, name) for name in _ATTEMPT_COLUMNS}
+    return {"id": attempt_id, "number": number, **stored}

@@ -29,47 +29,30 @@ class PromptTemplates(PublishedSettings[PromptTemplate, str]):
     def _sort_key(self, record: PromptTemplate) -> str:
         return record.name
 
-    async def create(
-        self, tenant_id: TenantId | None, name: str, *, body: str, description: str, publish: bool
-    ) -> PromptTemplate:
+    async def create(self, template: PromptTemplate, *, publish: bool) -> PromptTemplate:
         """Create the tenant's first version of a template. The platform may have the same name.
 
         Raises:
             PromptTemplateExists: the tenant already has a template of this name.
-            InvalidTemplate, InvalidPromptTemplate: the template is invalid.
         """
-        template = PromptTemplate(
-            name=name, body=body, description=description, tenant_id=tenant_id
-        )
-        async with self.open(tenant_id) as work:
-            if await _newest_own(work, tenant_id, name) is not None:
+        async with self.open(template.tenant_id) as work:
+            if await _newest_own(work, template.tenant_id, template.name) is not None:
                 raise PromptTemplateExists
             saved = await work.templates.save(template, publish=publish)
             await work.commit()
         return saved
 
     async def update(
-        self,
-        tenant_id: TenantId | None,
-        name: str,
-        *,
-        body: str,
-        description: str,
-        publish: bool,
-        expected_version: int | None,
+        self, template: PromptTemplate, *, publish: bool, expected_version: int | None
     ) -> PromptTemplate:
         """Save a new version of a template.
 
         Raises:
             VersionConflict: the published version is not ``expected_version``.
-            InvalidTemplate, InvalidPromptTemplate: the template is invalid.
         """
-        template = PromptTemplate(
-            name=name, body=body, description=description, tenant_id=tenant_id
-        )
-        async with self.open(tenant_id) as work:
+        async with self.open(template.tenant_id) as work:
             if expected_version is not None:
-                expect_version((await work.templates.get(name)).version, expected_version)
+                expect_version((await work.templates.get(template.name)).version, expected_version)
             saved = await work.templates.save(template, publish=publish)
             await work.commit()
         return saved

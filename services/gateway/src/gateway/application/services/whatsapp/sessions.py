@@ -90,14 +90,12 @@ class WhatsAppSessions:
 
     async def status(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
         """Return the session's current state."""
-        number = await self._load_context(tenant_id, channel_id)
-        async with self._waha(number) as waha:
+        async with self._open(tenant_id, channel_id) as waha:
             return await waha.status()
 
     async def version(self, tenant_id: TenantId, channel_id: ChannelId) -> ServerVersion:
         """Return the version of the session's server."""
-        number = await self._load_context(tenant_id, channel_id)
-        async with self._waha(number) as waha:
+        async with self._open(tenant_id, channel_id) as waha:
             return await waha.version()
 
     async def observe(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
@@ -113,16 +111,14 @@ class WhatsAppSessions:
 
     async def recent_chats(self, tenant_id: TenantId, channel_id: ChannelId) -> list[RecentChat]:
         """List the linked phone's one-to-one chats, latest first. Nothing of them is stored."""
-        number = await self._load_context(tenant_id, channel_id)
-        async with self._waha(number) as waha:
+        async with self._open(tenant_id, channel_id) as waha:
             return await read_recent_chats(waha)
 
     async def find_lid(
         self, tenant_id: TenantId, channel_id: ChannelId, address: str
     ) -> str | None:
         """Return the hidden address under which the linked phone knows a phone address."""
-        number = await self._load_context(tenant_id, channel_id)
-        async with self._waha(number) as waha:
+        async with self._open(tenant_id, channel_id) as waha:
             return await waha.lid_of_phone(address)
 
     async def qr(self, tenant_id: TenantId, channel_id: ChannelId) -> bytes:
@@ -206,8 +202,7 @@ class WhatsAppSessions:
 
     async def logout(self, tenant_id: TenantId, channel_id: ChannelId) -> SessionState:
         """Unlink the phone. Conversations and the session's configuration stay."""
-        number = await self._load_context(tenant_id, channel_id)
-        async with self._waha(number) as waha:
+        async with self._open(tenant_id, channel_id) as waha:
             try:
                 await waha.logout()
             except WahaRefused as error:
@@ -216,12 +211,16 @@ class WhatsAppSessions:
             return await waha.status()
 
     @asynccontextmanager
+    async def _open(self, tenant_id: TenantId, channel_id: ChannelId) -> AsyncIterator[WahaClient]:
+        async with self._waha(await self._load_context(tenant_id, channel_id)) as waha:
+            yield waha
+
+    @asynccontextmanager
     async def _pairing(
         self, tenant_id: TenantId, channel_id: ChannelId, expected: str
     ) -> AsyncIterator[WahaClient]:
         """Open a client for a pairing step. If the step fails, the error says what to do next."""
-        number = await self._load_context(tenant_id, channel_id)
-        async with self._waha(number) as waha:
+        async with self._open(tenant_id, channel_id) as waha:
             try:
                 yield waha
             except (WahaRefused, WahaUnavailable) as error:

@@ -39,7 +39,7 @@ from gateway.interface.schemas.common import (
     ResponseBody,
     page_of,
     read_fields,
-    set_etag,
+    with_etag,
 )
 from gateway.interface.schemas.money import MoneyInput
 from gateway.wiring.commerce import BroadcastServices
@@ -257,8 +257,7 @@ async def create_broadcast(
     """Create a draft. Returns 422 `bad_broadcast_pace` for a pace that the number forbids."""
     broadcast = await broadcasts.service.create(tenant, body.draft(), actor=caller.name)
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/broadcasts/{broadcast.id}"
-    set_etag(response, broadcast.version)
-    return BroadcastResponse.of(broadcast, BroadcastProgress())
+    return BroadcastResponse.of(with_etag(response, broadcast), BroadcastProgress())
 
 
 @router.post("/preview")
@@ -283,9 +282,7 @@ async def get_broadcast(
     `daily_limit` also covers a WAHA number that WhatsApp has limited or warned. Each change of
     status is a `broadcast.moved` event.
     """
-    found = await _current(broadcasts, tenant, broadcast_id)
-    set_etag(response, found.version)
-    return found
+    return with_etag(response, await _current(broadcasts, tenant, broadcast_id))
 
 
 @router.put("/{broadcast_id}", responses=errors(409, 412))
@@ -301,8 +298,7 @@ async def replace_broadcast(
     broadcast = await broadcasts.service.edit(
         tenant, broadcast_id, body.draft(), expected_version=expected
     )
-    set_etag(response, broadcast.version)
-    return BroadcastResponse.of(broadcast, BroadcastProgress())
+    return BroadcastResponse.of(with_etag(response, broadcast), BroadcastProgress())
 
 
 @router.delete("/{broadcast_id}", status_code=204, responses=errors(409))

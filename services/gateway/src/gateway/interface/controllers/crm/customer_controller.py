@@ -139,7 +139,7 @@ async def create_customer(
     """
     customer = await customers.create(tenant, **body.model_dump())
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/customers/{customer.id}"
-    common.set_etag(response, customer.version)
+    common.with_etag(response, customer)
     return await listed.get(tenant, customer.id)
 
 
@@ -154,9 +154,7 @@ async def get_customer(
     Editing, merging or erasing it, or giving it a price list or a basket, returns 422
     `walk_in_customer`.
     """
-    customer = await customers.get(tenant, customer_id)
-    common.set_etag(response, customer.version)
-    return customer
+    return common.with_etag(response, await customers.get(tenant, customer_id))
 
 
 @router.get("/{customer_id}/timeline")
@@ -230,7 +228,7 @@ async def update_customer(
         if sets_mode:
             caller.require_of_member(Scope.CHANNELS_WRITE)
             customer = await modes.set_mode(tenant, customer_id, mode, actor=caller.name)
-    common.set_etag(response, customer.version)
+    common.with_etag(response, customer)
     return await listed.get(tenant, customer_id)
 
 
@@ -295,5 +293,5 @@ async def merge_customers(
     """
     caller.require_of_member(Scope.CONVERSATIONS_WRITE)
     customer = await customers.merge(tenant, customer_id, body.customer_id)
-    common.set_etag(response, customer.version)
+    common.with_etag(response, customer)
     return await listed.get(tenant, customer_id)

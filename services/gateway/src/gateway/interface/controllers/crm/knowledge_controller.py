@@ -21,7 +21,7 @@ from gateway.interface.schemas.common import (
     PageOf,
     page_of,
     require_digits,
-    set_etag,
+    with_etag,
 )
 from gateway.interface.schemas.knowledge import (
     KnowledgeCreate,
@@ -62,8 +62,7 @@ async def create_knowledge_entry(
     """
     kind = EntryKind(body.kind) if body.kind else None
     entry = await knowledge.entries.add(tenant, title=body.title, text=body.text, kind=kind)
-    set_etag(response, entry.version)
-    return KnowledgeResponse.model_validate(entry)
+    return KnowledgeResponse.model_validate(with_etag(response, entry))
 
 
 @router.get("")
@@ -154,15 +153,7 @@ async def answer_question(
     """
     if body.send:
         caller.require(Scope.CONVERSATIONS_WRITE)
-    entry = await knowledge.questions.answer(
-        tenant,
-        question_id,
-        text=body.text,
-        title=body.title,
-        send=body.send,
-        actor=caller.name,
-        is_for_everyone=body.is_for_everyone,
-    )
+    entry = await knowledge.questions.answer(tenant, question_id, actor=caller.name, **dict(body))
     return KnowledgeResponse.model_validate(entry)
 
 
@@ -180,8 +171,7 @@ async def get_knowledge_entry(
 ) -> KnowledgeResponse:
     """Get an entry with its whole text."""
     entry = await knowledge.queries.entry(tenant, entry_id)
-    set_etag(response, entry.version)
-    return KnowledgeResponse.model_validate(entry)
+    return KnowledgeResponse.model_validate(with_etag(response, entry))
 
 
 @router.patch("/{entry_id}", responses=errors(409, 412))
@@ -197,8 +187,7 @@ async def update_knowledge_entry(
     entry = await knowledge.entries.change(
         tenant, entry_id, title=body.title, text=body.text, expected_version=expected
     )
-    set_etag(response, entry.version)
-    return KnowledgeResponse.model_validate(entry)
+    return KnowledgeResponse.model_validate(with_etag(response, entry))
 
 
 @router.put("/{entry_id}/image", responses=errors(409), openapi_extra=file_body(*IMAGE_TYPES))

@@ -12,7 +12,7 @@ from gateway.crm.dependencies import CallerTenant, CurrentCaller, PathTenant, Se
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import ExpectedVersion, PageOf, set_etag
+from gateway.interface.schemas.common import ExpectedVersion, PageOf, with_etag
 from gateway.interface.schemas.helpdesk.labels import (
     AppliedLabelResponse,
     BatchApply,
@@ -49,8 +49,7 @@ async def create_label(
     label = await labels.create(
         tenant, name=body.name, color=body.color, description=body.description
     )
-    set_etag(response, label.version)
-    return label
+    return with_etag(response, label)
 
 
 @router.get("/tenants/{tenant_id}/labels")
@@ -82,9 +81,7 @@ async def get_label(
     label_id: LabelId, tenant: Reader, helpdesk: Service[SqlHelpdeskQueries], response: Response
 ) -> Label:
     """Get a label."""
-    label = await helpdesk.label(tenant, label_id)
-    set_etag(response, label.version)
-    return label
+    return with_etag(response, await helpdesk.label(tenant, label_id))
 
 
 @router.patch(
@@ -106,8 +103,7 @@ async def update_label(
     shop already uses the name.
     """
     label = await labels.change(tenant, label_id, **body.changes(), expected_version=expected)
-    set_etag(response, label.version)
-    return label
+    return with_etag(response, label)
 
 
 @router.get("/conversations/{conversation_id}/labels")

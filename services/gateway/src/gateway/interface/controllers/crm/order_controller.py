@@ -22,7 +22,7 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download, sheet_responses
-from gateway.interface.schemas.common import Cursor, ExpectedVersion, Limit, PageOf, set_etag
+from gateway.interface.schemas.common import Cursor, ExpectedVersion, Limit, PageOf, with_etag
 from gateway.interface.schemas.orders import (
     Cancellation,
     Confirmation,
@@ -67,8 +67,7 @@ async def create_order(
     """
     order = await orders.open_draft(tenant, body.customer_id)
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/orders/{order.id}"
-    set_etag(response, order.version)
-    return await responses.one(order)
+    return await responses.one(with_etag(response, order))
 
 
 @router.get("")
@@ -152,8 +151,7 @@ async def get_order(
 ) -> OrderResponse:
     """Get an order with its lines."""
     order = await orders.get(tenant, order_id)
-    set_etag(response, order.version)
-    return await responses.one(order)
+    return await responses.one(with_etag(response, order))
 
 
 @router.get("/{order_id}/timeline")

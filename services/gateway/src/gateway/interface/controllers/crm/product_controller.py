@@ -36,7 +36,7 @@ from gateway.interface.schemas.common import (
     Limit,
     PageOf,
     page_of,
-    set_etag,
+    with_etag,
 )
 from gateway.interface.schemas.units import price_of, unrounded
 from shared.kernel import limits
@@ -60,8 +60,7 @@ async def create_product(
     """
     product = await products.create(tenant, body.draft())
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/products/{product.id}"
-    set_etag(response, product.version)
-    return product
+    return with_etag(response, product)
 
 
 @router.get("")
@@ -134,9 +133,7 @@ async def get_product(
     product_id: ProductId, tenant: Reader, catalogue: Service[ProductQueries], response: Response
 ) -> ProductRow:
     """Get a product with all its variants."""
-    product = await catalogue.get(tenant, product_id)
-    set_etag(response, product.version)
-    return product
+    return with_etag(response, await catalogue.get(tenant, product_id))
 
 
 @router.patch("/{product_id}", response_model=ProductResponse, responses=errors(409, 412))
@@ -161,8 +158,7 @@ async def update_product(
     if body.axes is not None:
         changes["axes"] = [each.axis() for each in body.axes]
     product = await products.update(tenant, product_id, **changes, expected_version=expected)
-    set_etag(response, product.version)
-    return product
+    return with_etag(response, product)
 
 
 @router.delete("/{product_id}", responses=errors(409, 412))
@@ -193,8 +189,7 @@ async def duplicate_product(
     """Copy a product under a new name, with new SKUs and no stock."""
     product = await variants.duplicate(tenant, product_id, name=body.name, active=body.active)
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/products/{product.id}"
-    set_etag(response, product.version)
-    return product
+    return with_etag(response, product)
 
 
 @router.post(
@@ -219,9 +214,7 @@ async def add_product_image(
     The image is converted, and served under `/media/` without authentication. A product's `images`
     accept only the paths of this shop's uploads and of the demo's images.
     """
-    product = await product_images.add(tenant, product_id, await request.body())
-    set_etag(response, product.version)
-    return product
+    return with_etag(response, await product_images.add(tenant, product_id, await request.body()))
 
 
 @router.post("/{product_id}/sold-out", response_model=ProductResponse, responses=errors(409))
@@ -233,9 +226,7 @@ async def mark_sold_out(
     variant_id: Annotated[VariantId | None, Query(description="By default all variants.")] = None,
 ) -> Product:
     """Mark a product as sold out. Units that orders have reserved stay reserved."""
-    product = await products.set_available(tenant, product_id, variant_id, 0)
-    set_etag(response, product.version)
-    return product
+    return with_etag(response, await products.set_available(tenant, product_id, variant_id, 0))
 
 
 @router.post(
@@ -256,8 +247,7 @@ async def add_variant(
     product, _ = await products.add_variant(
         tenant, product_id, body.draft(), expected_version=expected
     )
-    set_etag(response, product.version)
-    return product
+    return with_etag(response, product)
 
 
 @router.patch(
@@ -312,5 +302,4 @@ async def update_variant(
     product = await products.update_variant(
         tenant, product_id, variant_id, **changes, expected_version=expected
     )
-    set_etag(response, product.version)
-    return product
+    return with_etag(response, product)

@@ -23,7 +23,7 @@ from gateway.interface.schemas.common import (
     ResponseBody,
     from_attributes,
     page_of,
-    set_etag,
+    with_etag,
 )
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
@@ -114,8 +114,7 @@ async def create_quick_reply(
     with `?`, as in `{{customer.name?}}`.
     """
     reply = await replies.create(tenant, body.draft())
-    set_etag(response, reply.version)
-    return QuickReplyResponse.of(reply)
+    return QuickReplyResponse.of(with_etag(response, reply))
 
 
 @router.get("")
@@ -189,8 +188,7 @@ async def get_quick_reply(
 ) -> QuickReplyResponse:
     """Get a quick reply."""
     reply = await helpdesk.quick_reply(tenant, reply_id)
-    set_etag(response, reply.version)
-    return QuickReplyResponse.of(reply)
+    return QuickReplyResponse.of(with_etag(response, reply))
 
 
 @router.patch("/{reply_id}", responses=errors(409, 412))
@@ -204,8 +202,7 @@ async def update_quick_reply(
 ) -> QuickReplyResponse:
     """Update a quick reply. Returns 409 `shortcut_taken` if the shop already uses the shortcut."""
     reply = await replies.change(tenant, reply_id, **body.wanted(), expected_version=expected)
-    set_etag(response, reply.version)
-    return QuickReplyResponse.of(reply)
+    return QuickReplyResponse.of(with_etag(response, reply))
 
 
 @router.delete("/{reply_id}", status_code=204)

@@ -26,7 +26,7 @@ from gateway.interface.schemas.common import (
     Limit,
     PageOf,
     page_of,
-    set_etag,
+    with_etag,
 )
 from gateway.interface.schemas.returns import (
     CounterReturnCreate,
@@ -150,8 +150,7 @@ async def get_return(
 ) -> Return:
     """Get a return."""
     found = await queries.get(tenant, return_id)
-    set_etag(response, found.version)
-    return _shown(found, caller)
+    return _shown(with_etag(response, found), caller)
 
 
 def _shown(found: Return, caller: Caller) -> Return:

@@ -28,7 +28,7 @@ from gateway.interface.schemas.common import (
     RequestBody,
     ResponseBody,
     page_of,
-    set_etag,
+    with_etag,
 )
 from gateway.interface.schemas.helpdesk.service import ServiceBody
 from gateway.interface.schemas.selling import SellingBody
@@ -129,8 +129,7 @@ async def create_tenant(
     fields = body.model_dump(exclude={"profile"})
     tenant = await tenants.create(**fields, profile=body.profile.profile())
     response.headers["location"] = f"/v1/crm/tenants/{tenant.id}"
-    set_etag(response, tenant.version)
-    return tenant
+    return with_etag(response, tenant)
 
 
 @router.get("")
@@ -146,9 +145,7 @@ async def get_tenant(
     tenant: OwnTenant, tenants: Service[TenantService], response: Response
 ) -> Tenant:
     """Get a shop. Operators can get any shop, other callers only their own."""
-    shop = await tenants.get(tenant)
-    set_etag(response, shop.version)
-    return shop
+    return with_etag(response, await tenants.get(tenant))
 
 
 async def _checked_update(
@@ -176,9 +173,7 @@ async def update_tenant(
     changes = body.changes()
     if profile := changes.pop("profile", None):
         changes["profile_changes"] = profile.changes()
-    updated = await tenants.update(tenant, **changes, expected_version=expected)
-    set_etag(response, updated.version)
-    return updated
+    return with_etag(response, await tenants.update(tenant, **changes, expected_version=expected))
 
 
 @router.post("/{tenant_id}/suspend", response_model=TenantResponse, responses=errors(409))

@@ -28,7 +28,7 @@ from gateway.interface.schemas.common import (
     RequestBody,
     ResponseBody,
     page_of,
-    set_etag,
+    with_etag,
 )
 from gateway.interface.schemas.money import AmountInput
 from gateway.interface.schemas.pricing import PercentOff, minor_units
@@ -203,7 +203,7 @@ async def get_voucher(
 ) -> VoucherResponse:
     """Get a voucher with its uses."""
     overview = await queries.get(tenant, voucher_id)
-    set_etag(response, overview.voucher.version)
+    with_etag(response, overview.voucher)
     return VoucherResponse.of(overview, (await tenants.get(tenant)).currency)
 
 

@@ -57,7 +57,7 @@ async def create_endpoint(
     secret, endpoint = await endpoints.create(
         tenant, url=body.url, events=body.events, description=body.description
     )
-    common.set_etag(response, endpoint.version)
+    common.with_etag(response, endpoint)
     return NewEndpointResponse.of(secret, endpoint)
 
 
@@ -66,9 +66,7 @@ async def get_endpoint(
     endpoint_id: UUID, tenant: Reader, endpoints: Service[SqlWebhookEndpoints], response: Response
 ) -> EndpointRow:
     """Get a webhook endpoint with its subscribed events and state."""
-    endpoint = await endpoints.get(tenant, endpoint_id)
-    common.set_etag(response, endpoint.version)
-    return endpoint
+    return common.with_etag(response, await endpoints.get(tenant, endpoint_id))
 
 
 @router.patch("/{endpoint_id}", response_model=EndpointResponse, responses=errors(412))
@@ -87,8 +85,7 @@ async def update_endpoint(
     """
     changes = EndpointChanges(**body.changes())
     endpoint = await endpoints.change(tenant, endpoint_id, changes, expected_version=expected)
-    common.set_etag(response, endpoint.version)
-    return endpoint
+    return common.with_etag(response, endpoint)
 
 
 @router.delete("/{endpoint_id}", status_code=204)

@@ -14,10 +14,10 @@ from pydantic import (
 )
 from pydantic_core import PydanticKnownError
 
-from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
+from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
 from gateway.application.services.job_service import MAX_BATCH_SIZE
 from gateway.domain.entities.job import MAX_DEADLINE, MAX_RETRIES_LIMIT, Pipeline
-from gateway.domain.repositories.job_repository import JobAttempt
+from gateway.domain.repositories.job_repository import JobAttempt, JobBatch
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import MAX_PROMPT_LENGTH
@@ -335,7 +335,7 @@ class BatchResponse(ResponseBody):
     cancelled_at: datetime | None = None
 
     @classmethod
-    def of(cls, batch: BatchDTO) -> Self:
+    def of(cls, batch: JobBatch) -> Self:
         return from_attributes(cls, batch, cost=Cost.of(batch.cost_nanos))
 
 

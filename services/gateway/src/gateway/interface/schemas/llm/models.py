@@ -268,13 +268,7 @@ class PresetResponse(ResponseBody):
     @classmethod
     def of(cls, preset: Preset) -> PresetResponse:
         service = preset.service
-        return cls(
-            name=preset,
-            title=service.title,
-            provider=service.provider.value,
-            base_url=service.base_url,
-            needs_key=service.needs_key,
-        )
+        return from_attributes(cls, service, name=preset, provider=service.provider.value)
 
 
 class ProbeError(ResponseBody):
@@ -316,6 +310,10 @@ class PromptTemplateBody(RequestBody):
     )
     description: str = Field(default="", max_length=limits.PROMPT_DESCRIPTION)
     publish: bool = Field(default=True, description="Publish this version at once.")
+
+    def template(self, tenant_id: TenantId | None, name: str) -> PromptTemplate:
+        """Build the template. Raises `InvalidTemplate`, `InvalidPromptTemplate`."""
+        return self.build(PromptTemplate, but=("publish",), name=name, tenant_id=tenant_id)
 
 
 class PromptTemplateCreate(PromptTemplateBody):
@@ -464,11 +462,10 @@ class BudgetResponse(ResponseBody):
     @classmethod
     def of(cls, budget: LLMBudget, used: LLMUsage) -> BudgetResponse:
         nanos = budget.cost_nanos_per_day
-        return cls(
-            tokens_per_day=budget.tokens_per_day,
+        return from_attributes(
+            cls,
+            budget,
             cost_per_day=None if nanos is None else Cost.of(nanos),
-            concurrency=budget.concurrency,
-            over_budget=budget.over_budget,
             today=from_attributes(UsageResponse, used, cost=Cost.of(used.cost_nanos)),
         )
 

@@ -139,7 +139,7 @@ async def _read(
     price_list_id: PriceListId, tenant: TenantId, lists: PriceListService, response: Response
 ) -> PriceListResponse:
     overview, prices = await lists.get(tenant, price_list_id)
-    common.set_etag(response, overview.price_list.version)
+    common.with_etag(response, overview.price_list)
     return PriceListResponse(
         **dict(PriceListSummary.of(overview)),
         prices=[SinglePriceResponse.model_validate(each) for each in prices],

@@ -25,7 +25,7 @@ from gateway.interface.schemas.common import (
     Limit,
     PageOf,
     page_of,
-    set_etag,
+    with_etag,
 )
 from shared.channels.capabilities import ChannelKind
 from shared.kernel.ids import ChannelId, TenantId
@@ -54,7 +54,7 @@ async def create_channel(
     fields = body.settings(body.model_dump(exclude={"kind"}))
     channel, secret = await channels.create(tenant, kind=ChannelKind(body.kind), **fields)
     row = await rows.get(tenant, channel.id)
-    set_etag(response, row.version)
+    with_etag(response, row)
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/channels/{channel.id}"
     return ChannelCreated(
         **vars(_to_response(row, tenant, addresses)),
@@ -87,8 +87,7 @@ async def get_channel(
     row = await rows.get(tenant, channel_id)
     if row.deleted_at is not None:
         raise ChannelNotFound
-    set_etag(response, row.version)
-    return _to_response(row, tenant, addresses)
+    return _to_response(with_etag(response, row), tenant, addresses)
 
 
 @router.patch("/{channel_id}", responses=errors(409, 412))

@@ -3,7 +3,7 @@
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends
+from fastapi import Depends
 from pydantic import Field
 
 from commerce_agent.domain.entities.knowledge import CorrectionKind, ReplyCorrection
@@ -12,7 +12,7 @@ from gateway.application.services.conversations.reply_corrections import ReplyCo
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
@@ -72,11 +72,8 @@ class ReplyCorrectionResponse(ResponseBody):
     conflict_entry_id: UUID | None
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/conversations/{conversation_id}",
-    tags=["conversations"],
-    route_class=ApiRoute,
-    responses=errors(409),
+router = tenant_router(
+    "/conversations/{conversation_id}", tag="conversations", responses=errors(409)
 )
 
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]

@@ -36,7 +36,7 @@ from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.files import file_response
 from gateway.interface.i18n.negotiation import language_of
 from gateway.interface.i18n.translations import use_language
-from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of, set_etag
+from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of, with_etag
 from gateway.interface.schemas.conversations import (
     ActivityResponse,
     BulkUpdate,
@@ -130,9 +130,7 @@ async def get_conversation(
     response: Response,
 ) -> ConversationRow:
     """Get a conversation."""
-    conversation = await rows.get(tenant, conversation_id)
-    set_etag(response, conversation.version)
-    return conversation
+    return with_etag(response, await rows.get(tenant, conversation_id))
 
 
 @router.patch("/{conversation_id}", response_model=ConversationResponse)

@@ -139,14 +139,7 @@ async def start_chat(
     This takes the conversation over from the AI. Returns 409 `customer_opted_out` for a customer
     who has opted out or is blocked, and `not_only_simulated` for a real customer on a simulator.
     """
-    conversation_id, sent = await outreach.start_chat(
-        tenant,
-        phone=body.phone,
-        text=body.text,
-        name=body.name,
-        channel_id=body.channel_id,
-        sender=caller,
-    )
+    conversation_id, sent = await outreach.start_chat(tenant, sender=caller, **dict(body))
     return SentMessageResponse(conversation_id=conversation_id, send_ids=list(sent))
 
 

@@ -25,7 +25,7 @@ from gateway.interface.schemas.common import (
     RequestBody,
     ResponseBody,
     from_attributes,
-    set_etag,
+    with_etag,
 )
 from gateway.interface.schemas.money import MoneyInput
 from shared.kernel import limits
@@ -103,12 +103,12 @@ class PaymentAccountResponse(ResponseBody):
     fee_percent: FeePercent = 0
 
     @classmethod
-    def of(cls, account: PaymentAccount, webhook_url: str) -> PaymentAccountResponse:
+    def of(cls, account: PaymentAccount, addresses: PublicAddresses) -> PaymentAccountResponse:
         return from_attributes(
             cls,
             account,
             has_webhook_secret=account.webhook_secret_ciphertext is not None,
-            webhook_url=webhook_url,
+            webhook_url=addresses.payment_webhook(account),
             fee_percent=account.fee_rate.number,
         )
 
@@ -148,8 +148,7 @@ async def create_payment_account(
     caller.require_confirmation()
     account = await accounts.create(tenant, **body.model_dump())
     response.headers["location"] = f"/v1/crm/payment-accounts/{account.id}"
-    set_etag(response, account.version)
-    return PaymentAccountResponse.of(account, addresses.payment_webhook(account))
+    return PaymentAccountResponse.of(with_etag(response, account), addresses)
 
 
 @router.get("")
@@ -157,12 +156,8 @@ async def list_payment_accounts(
     tenant: Reader, accounts: Service[PaymentAccountService], addresses: Service[PublicAddresses]
 ) -> PageOf[PaymentAccountResponse]:
     """List all payment accounts, oldest first."""
-    return PageOf(
-        data=[
-            PaymentAccountResponse.of(account, addresses.payment_webhook(account))
-            for account in await accounts.list(tenant)
-        ]
-    )
+    found = await accounts.list(tenant)
+    return PageOf(data=[PaymentAccountResponse.of(account, addresses) for account in found])
 
 
 @router.get("/{account_id}")
@@ -175,8 +170,7 @@ async def get_payment_account(
 ) -> PaymentAccountResponse:
     """Get a payment account."""
     account = await accounts.get(tenant, account_id)
-    set_etag(response, account.version)
-    return PaymentAccountResponse.of(account, addresses.payment_webhook(account))
+    return PaymentAccountResponse.of(with_etag(response, account), addresses)
 
 
 @router.patch("/{account_id}", responses=errors(409, 412))
@@ -199,8 +193,7 @@ async def update_payment_account(
     if body.secret_key or body.webhook_secret:
         caller.require_confirmation()
     account = await accounts.update(tenant, account_id, **body.changes(), expected_version=expected)
-    set_etag(response, account.version)
-    return PaymentAccountResponse.of(account, addresses.payment_webhook(account))
+    return PaymentAccountResponse.of(with_etag(response, account), addresses)
 
 
 @router.delete("/{account_id}", status_code=204, responses=errors(409))

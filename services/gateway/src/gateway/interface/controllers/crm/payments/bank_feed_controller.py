@@ -15,7 +15,7 @@ from gateway.application.services.webhooks import BadSignature
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.schemas.common import RequestBody, ResponseBody, from_attributes
@@ -73,12 +73,7 @@ class BankFeedResponse(ResponseBody):
         )
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/bank-feed",
-    tags=["payments"],
-    route_class=ApiRoute,
-    dependencies=FRESH_CALLER,
-)
+router = tenant_router("/bank-feed", tag="payments", dependencies=FRESH_CALLER)
 webhook = APIRouter(include_in_schema=False, dependencies=PUBLIC)
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.PAYMENT_ACCOUNTS_READ))]

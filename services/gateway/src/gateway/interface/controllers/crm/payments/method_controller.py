@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Request
+from fastapi import Depends, Request
 from pydantic import Field
 
 from commerce_agent.application.services.orders.order_service import OrderService
@@ -24,7 +24,7 @@ from gateway.crm.dependencies import PathTenant, Service, current_caller, get_co
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.controllers.crm.orders.responses import Responses
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.files import file_body
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.schemas.common import RequestBody
@@ -143,12 +143,7 @@ class PaymentMethodChoice(RequestBody):
     method: PaymentMethod
 
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}",
-    tags=["payments"],
-    route_class=ApiRoute,
-    dependencies=FRESH_CALLER,
-)
+router = tenant_router("", tag="payments", dependencies=FRESH_CALLER)
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.PAYMENT_ACCOUNTS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.PAYMENT_ACCOUNTS_WRITE))]

@@ -70,16 +70,7 @@ async def refund_order(
     caller.require_right(Right.REFUND)
     if body.items:
         body.cap_items(await orders.get(tenant, order_id))
-    request = RefundRequest(
-        actor=caller.name,
-        amount=body.amount,
-        items=body.chosen_items(),
-        reason=body.reason,
-        by_hand=body.by_hand,
-        restock=body.restock,
-        method=body.method,
-        paid_from=body.paid_from,
-    )
+    request = RefundRequest(actor=caller.name, **body.terms())
     return PaymentResponse.of(await payments.refund_order(tenant, order_id, request))
 
 
@@ -162,18 +153,7 @@ async def refund_payment(
     if body.items:
         payment = await queries.get(tenant, payment_id)
         body.cap_items(await orders.get(tenant, payment.order_id))
-    refunded = await payments.refund(
-        tenant,
-        payment_id,
-        amount=body.amount,
-        reason=body.reason,
-        actor=caller.name,
-        by_hand=body.by_hand,
-        items=body.chosen_items(),
-        restock=body.restock,
-        method=body.method,
-        paid_from=body.paid_from,
-    )
+    refunded = await payments.refund(tenant, payment_id, actor=caller.name, **body.terms())
     return PaymentResponse.of(refunded)
 
 

@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Request
+from fastapi import Depends, Request
 
 from commerce_agent.domain.value_objects.ids import UserId
 from gateway.application.services.auth.staff import StaffService
@@ -15,7 +15,7 @@ from gateway.crm.dependencies import (
 )
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.api_route import tenant_router
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.schemas.team.members import (
     AgentRightsResponse,
@@ -29,12 +29,7 @@ from gateway.interface.schemas.team.members import (
 )
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}",
-    tags=["members"],
-    route_class=ApiRoute,
-    dependencies=FRESH_CALLER,
-)
+router = tenant_router("", tag="members", dependencies=FRESH_CALLER)
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_WRITE))]

@@ -21,7 +21,7 @@ from gateway.interface.schemas.common import (
     Limit,
     PageOf,
     page_of,
-    set_etag,
+    with_etag,
 )
 from gateway.interface.schemas.tickets import (
     AppliedTemplateResponse,
@@ -54,8 +54,7 @@ async def create_board(
     """
     board = await boards.create(tenant, name=body.name, columns=body.wanted())
     response.headers["location"] = f"/v1/crm/ticket-boards/{board.id}"
-    set_etag(response, board.version)
-    return board
+    return with_etag(response, board)
 
 
 @router.get("/ticket-boards")
@@ -73,9 +72,7 @@ async def get_board(
     board_id: BoardId, tenant: Reader, tickets: Service[SqlTicketQueries], response: Response
 ) -> TicketBoard:
     """Get a ticket board."""
-    board = await tickets.board(tenant, board_id)
-    set_etag(response, board.version)
-    return board
+    return with_etag(response, await tickets.board(tenant, board_id))
 
 
 @router.patch("/ticket-boards/{board_id}", response_model=BoardResponse, responses=errors(409, 412))
@@ -100,8 +97,7 @@ async def update_board(
         make_default=body.make_default,
         expected_version=expected,
     )
-    set_etag(response, board.version)
-    return board
+    return with_etag(response, board)
 
 
 @router.delete("/ticket-boards/{board_id}", status_code=204, responses=errors(409))
@@ -150,8 +146,7 @@ async def create_ticket_template(
     """
     template = await templates.create(tenant, body.content())
     response.headers["location"] = f"/v1/crm/ticket-templates/{template.id}"
-    set_etag(response, template.version)
-    return TicketTemplateResponse.of(template)
+    return TicketTemplateResponse.of(with_etag(response, template))
 
 
 @router.get("/ticket-templates")
@@ -173,8 +168,7 @@ async def get_ticket_template(
 ) -> TicketTemplateResponse:
     """Get a ticket template."""
     template = await tickets.template(tenant, template_id)
-    set_etag(response, template.version)
-    return TicketTemplateResponse.of(template)
+    return TicketTemplateResponse.of(with_etag(response, template))
 
 
 @router.put("/ticket-templates/{template_id}", responses=errors(409, 412))
@@ -194,8 +188,7 @@ async def replace_ticket_template(
     template = await templates.change(
         tenant, template_id, body.content(), expected_version=expected
     )
-    set_etag(response, template.version)
-    return TicketTemplateResponse.of(template)
+    return TicketTemplateResponse.of(with_etag(response, template))
 
 
 @router.delete("/ticket-templates/{template_id}", status_code=204)

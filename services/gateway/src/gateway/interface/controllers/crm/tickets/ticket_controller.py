@@ -21,7 +21,7 @@ from gateway.interface.schemas.common import (
     Limit,
     PageOf,
     page_of,
-    set_etag,
+    with_etag,
 )
 from gateway.interface.schemas.tickets import (
     Assignment,
@@ -57,8 +57,7 @@ async def create_ticket(
     """
     ticket = await tickets.open(tenant, body.draft(), actor=caller.name)
     response.headers["location"] = f"/v1/crm/tickets/{ticket.id}"
-    set_etag(response, ticket.version)
-    return ticket
+    return with_etag(response, ticket)
 
 
 @router.get("")
@@ -111,9 +110,7 @@ async def get_ticket(
     Both timers pause while the ticket is `pending`. The event `ticket.sla_warned` is emitted when a
     quarter of the time is left, and `ticket.sla_breached` when it has run out.
     """
-    ticket = await tickets.get(tenant, ticket_id)
-    set_etag(response, ticket.version)
-    return ticket
+    return with_etag(response, await tickets.get(tenant, ticket_id))
 
 
 @router.patch("/{ticket_id}", response_model=TicketResponse, responses=errors(409, 412))
@@ -133,8 +130,7 @@ async def update_ticket(
     ticket = await tickets.change(
         tenant, ticket_id, body.wanted(), actor=caller.name, expected_version=expected
     )
-    set_etag(response, ticket.version)
-    return ticket
+    return with_etag(response, ticket)
 
 
 @router.post("/{ticket_id}/assign", response_model=TicketResponse, responses=errors(409))
