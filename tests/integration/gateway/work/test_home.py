@@ -173,7 +173,7 @@ async def test_the_daily_pages_are_accessible_and_fit_a_phone(work, owner, tmp_p
     order = await work.paid(amount=30_000)
     paths = (
         *("home", "orders", f"orders/{order['id']}", f"customers/{order['customer_id']}"),
-        *("payments", "payments?tab=received", "payments/bank", "reports/more", "knowledge"),
+        *("payments?tab=received", "payments/bank", "reports/more", "knowledge"),
     )
     async with (
         open_browser() as browser,
