@@ -157,7 +157,7 @@ RULES = (
             FROM order_lines l, LATERAL (SELECT {LINE_AMOUNT}) line (amount), LATERAL (
                 SELECT round(l.unit_price * l.quantity)
                        + coalesce(sum((chosen -> 'surcharge' ->> 'amount')::bigint), 0)
-                FROM jsonb_array_elements(l.options) AS chosen WHERE chosen ? 'by_count'
+                FROM jsonb_array_elements(l.options) AS chosen WHERE chosen -> 'by_count' = 'true'
             ) due (amount)
             WHERE l.tenant_id = ANY(:tenants) AND due.amount <> line.amount
             """,  # noqa: S608 - constants
@@ -171,7 +171,7 @@ RULES = (
             FROM order_lines l, LATERAL (
                 SELECT sum((chosen #>> '{surcharge,amount}')::numeric) AS amount
                 FROM jsonb_array_elements(l.options) AS chosen
-                WHERE NOT chosen ? 'by_count') AS s
+                WHERE chosen -> 'by_count' IS DISTINCT FROM 'true') AS s
             WHERE l.tenant_id = ANY(:tenants) AND s.amount > l.unit_price
             """,
     ),
@@ -186,7 +186,8 @@ RULES = (
                  jsonb_array_elements(l.options) AS chosen, LATERAL (
                 SELECT coalesce((chosen ->> 'count')::int, 1) AS count,
                        (chosen #>> '{surcharge,amount}')::numeric
-                       * CASE WHEN chosen ? 'by_count' THEN 1 ELSE l.steps_per_unit END AS amount
+                       * CASE chosen -> 'by_count' WHEN 'true' THEN 1 ELSE l.steps_per_unit END
+                       AS amount
             ) AS charged, LATERAL (
                 SELECT array_agg((choice #>> '{surcharge,amount}')::numeric) AS amounts
                 FROM jsonb_path_query(o.terms, '$.sheets[*].surcharges') AS sheet,
