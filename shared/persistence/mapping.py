@@ -1,7 +1,8 @@
 """Maps rows and JSON values to dataclasses and back, by field name.
 
-In a row, only a field that the driver reads and writes as it is gets copied. Any other, such as an
-enum, a tuple or a value object, is passed by name. Nothing falls back to a default.
+In a row, an enum is stored as its value, and a tuple or frozen set as an array. Any other field
+that the driver cannot read and write, such as a value object, is passed by name. Nothing falls back
+to a default.
 
 A JSON column takes a dataclass as it is, and stores all its fields.
 """
@@ -10,6 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import fields
 from datetime import date, datetime, timedelta
 from decimal import Decimal
+from enum import Enum
 from functools import cache
 from types import NoneType, UnionType
 from typing import (
@@ -41,7 +43,9 @@ def from_row[T](cls: type[T], row: Mapping[Any, Any], /, **given: object) -> T:
         KeyError: the row has no column for a field that is not given.
         TypeError: a field that needs a conversion is not given.
     """
-    return cls(**{name: row[name] for name in _fields_to_read(cls, *given)}, **given)  # type: ignore[arg-type]
+    for name, read in _fields_to_read(cls, *given):  # type: ignore[arg-type]
+        given[name] = read(row[name]) if read else row[name]
+    return cls(**given)
 
 
 def to_row(
@@ -54,8 +58,11 @@ def to_row(
     Raises:
         TypeError: a column is not given, and it has no field or its field needs a conversion.
     """
-    names = _columns_to_write(type(source), table, but, *given)  # type: ignore[arg-type]
-    return {name: getattr(source, name) for name in names} | given
+    row = {}
+    for name, is_converted in _columns_to_write(type(source), table, but, *given):  # type: ignore[arg-type]
+        value = getattr(source, name)
+        row[name] = _to_column(value) if is_converted else value
+    return row | given
 
 
 def from_stored[T](kind: TypeForm[T], stored: object) -> T:
@@ -72,24 +79,44 @@ def to_stored[T](kind: TypeForm[T], value: T, *, with_defaults: bool = False) ->
 
 
 @cache
-def _fields_to_read(cls: type, *given: str) -> tuple[str, ...]:
-    return _copyable(cls, [each.name for each in fields(cls) if each.init], given)
+def _fields_to_read(cls: type, *given: str) -> list[tuple[str, Callable[[Any], Any] | None]]:
+    types = _copyable(cls, [each.name for each in fields(cls) if each.init], given)
+    return [
+        (name, None if _is_plain(kind) else _adapter(kind).validator.validate_python)
+        for name, kind in types.items()
+    ]
 
 
 @cache
 def _columns_to_write(
     cls: type, table: Table, but: tuple[str, ...], *given: str
-) -> tuple[str, ...]:
+) -> list[tuple[str, bool]]:
     names = [str(column.name) for column in table.c]
-    return _copyable(cls, names, (*_SET_BY_REPOSITORY, *but, *given))
+    types = _copyable(cls, names, (*_SET_BY_REPOSITORY, *but, *given))
+    return [(name, not _is_plain(kind)) for name, kind in types.items()]
 
 
-def _copyable(cls: type, names: Sequence[str], handled: Sequence[str]) -> tuple[str, ...]:
+def _copyable(cls: type, names: Sequence[str], handled: Sequence[str]) -> dict[str, Any]:
+    """Return the type of each field that is not handled."""
     types = get_type_hints(cls)
-    rest = tuple(name for name in names if name not in handled)
-    if missing := [name for name in rest if name not in types or not _is_plain(types[name])]:
+    rest = [name for name in names if name not in handled]
+    if missing := [name for name in rest if name not in types or not _is_copyable(types[name])]:
         raise TypeError(f"{cls.__name__} needs an explicit value for {', '.join(missing)}")
-    return rest
+    return {name: types[name] for name in rest}
+
+
+def _to_column(value: Any) -> Any:
+    if isinstance(value, tuple):
+        return list(map(_to_column, value))
+    if isinstance(value, frozenset):
+        return sorted(map(_to_column, value))
+    return value.value if isinstance(value, Enum) else value
+
+
+def _is_copyable(annotation: Any) -> bool:
+    if get_origin(annotation) in (Union, tuple, frozenset):
+        return all(each is ... or _is_copyable(each) for each in get_args(annotation))
+    return _is_plain(annotation) or (isinstance(annotation, type) and issubclass(annotation, Enum))
 
 
 def _is_plain(annotation: Any) -> bool:

@@ -62,8 +62,26 @@ def test_a_column_without_a_field_is_an_error():
 
 
 @pytest.mark.parametrize(
-    "kind", [Size, Size | None, list[Size], tuple[str, ...], frozenset[str], Money]
+    ("kind", "value", "stored"),
+    [
+        (Size, Size.SMALL, "small"),
+        (Size | None, None, None),
+        (tuple[Size, ...], (Size.SMALL,), ["small"]),
+        (tuple[TenantId, ...], (TENANT,), [TENANT]),
+        (frozenset[str] | None, frozenset("ba"), ["a", "b"]),
+    ],
 )
+def test_enums_and_collections_are_converted_in_both_directions(kind, value, stored):
+    thing = make_dataclass("Thing", [("value", kind)])
+
+    read = from_row(thing, {"value": stored}).value
+    written = to_row(thing(value), a_table("value"))["value"]
+
+    assert (read, type(read)) == (value, type(value))
+    assert repr(written) == repr(stored)
+
+
+@pytest.mark.parametrize("kind", [list[Size], Money, Money | None, tuple[Money, ...]])
 def test_a_forgotten_conversion_is_an_error_in_both_directions(kind):
     thing = make_dataclass("Thing", [("value", kind, None)])
 

@@ -18,7 +18,6 @@ from sqlalchemy import (
     select,
 )
 from sqlalchemy.dialects.postgresql import insert as upsert
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.catalogue.errors import VariantNotFound
 from commerce_agent.domain.entities.catalogue.price_list import (
@@ -39,7 +38,6 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 from commerce_agent.infrastructure.persistence.catalogue.values import UNIT_COLUMNS, to_unit
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.exact import Exact
-from shared.kernel.ids import TenantId
 from shared.kernel.money import Price
 from shared.persistence.mapping import from_row
 from shared.persistence.metadata import (
@@ -88,11 +86,35 @@ list_customers = tenant_table(
 """The list of each customer who has one."""
 
 
+def _overwrite(table: Table, column: str) -> Any:
+    """Build an insert that changes a column of an existing row, if it differs."""
+    new = upsert(table)
+    return new.on_conflict_do_update(
+        index_elements=list(table.primary_key),
+        set_={column: new.excluded[column]},
+        where=table.c[column].is_distinct_from(new.excluded[column]),
+    )
+
+
+def _to_row(price_list: PriceList) -> Row:
+    basis_points = price_list.percent_off.basis_points
+    return {"name": price_list.name, "basis_points": basis_points}
+
+
+def _to_price_list(row: RowMapping) -> PriceList:
+    return from_row(PriceList, row, percent_off=Percent(row["basis_points"]))
+
+
 class SqlPriceListRepository(OneRowRepository[PriceList]):
     """SQL implementation of `PriceListRepository`."""
 
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id, _PRICE_LISTS)
+    _mapping = AggregateMapping(
+        table=price_lists,
+        to_row=_to_row,
+        from_row=_to_price_list,
+        missing=PriceListNotFound,
+        refusals={"uq_price_lists_tenant_id_name": PriceListNameTaken},
+    )
 
     async def lock(self, list_id: PriceListId) -> PriceList:
         query = select(price_lists.c.id).where(*self._own(price_lists, id=list_id))
@@ -198,31 +220,3 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
     def _own(self, table: Table, **values: Any) -> list[Any]:
         wanted = {"tenant_id": self._tenant_id} | values
         return [table.c[name] == value for name, value in wanted.items()]
-
-
-def _overwrite(table: Table, column: str) -> Any:
-    """Build an insert that changes a column of an existing row, if it differs."""
-    new = upsert(table)
-    return new.on_conflict_do_update(
-        index_elements=list(table.primary_key),
-        set_={column: new.excluded[column]},
-        where=table.c[column].is_distinct_from(new.excluded[column]),
-    )
-
-
-def _to_row(price_list: PriceList) -> Row:
-    basis_points = price_list.percent_off.basis_points
-    return {"name": price_list.name, "basis_points": basis_points}
-
-
-def _to_price_list(row: RowMapping) -> PriceList:
-    return from_row(PriceList, row, percent_off=Percent(row["basis_points"]))
-
-
-_PRICE_LISTS = AggregateMapping(
-    table=price_lists,
-    to_row=_to_row,
-    from_row=_to_price_list,
-    missing=PriceListNotFound,
-    refusals={"uq_price_lists_tenant_id_name": PriceListNameTaken},
-)

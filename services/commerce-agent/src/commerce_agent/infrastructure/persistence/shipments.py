@@ -14,7 +14,6 @@ from sqlalchemy import (
     select,
     text,
 )
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.shipment import (
@@ -22,10 +21,8 @@ from commerce_agent.domain.entities.shipment import (
     AlreadyBooked,
     Shipment,
     ShipmentNotFound,
-    ShipmentProblem,
     ShipmentStatus,
 )
-from commerce_agent.domain.services.delivery.couriers import CollectionMethod, RateProvider
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
@@ -84,11 +81,24 @@ shipments = tenant_table(
 )
 
 
+def _to_row(shipment: Shipment) -> Row:
+    return to_row(shipment, shipments, provider_id=shipment.provider_id or None)
+
+
+def to_shipment(row: RowMapping) -> Shipment:
+    return from_row(Shipment, row, provider_id=row["provider_id"] or "")
+
+
 class SqlShipmentRepository(OneRowRepository[Shipment]):
     """SQL implementation of `ShipmentRepository`."""
 
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id, _SHIPMENTS)
+    _mapping = AggregateMapping(
+        table=shipments,
+        to_row=_to_row,
+        from_row=to_shipment,
+        missing=ShipmentNotFound,
+        refusals={"uq_shipments_live": AlreadyBooked},
+    )
 
     async def order_id_of(self, shipment_id: ShipmentId) -> OrderId:
         query = select(shipments.c.order_id).filter_by(tenant_id=self._tenant_id, id=shipment_id)
@@ -106,39 +116,6 @@ class SqlShipmentRepository(OneRowRepository[Shipment]):
     async def latest_of(self, order_ids: Sequence[OrderId]) -> dict[OrderId, Shipment]:
         found = await self._all(shipments.c.order_id.in_(order_ids))
         return {each.order_id: each for each in sorted(found, key=lambda each: each.status.is_live)}
-
-
-def _to_row(shipment: Shipment) -> Row:
-    return to_row(
-        shipment,
-        shipments,
-        provider=shipment.provider.value,
-        collection=shipment.collection.value,
-        status=shipment.status.value,
-        problem=shipment.problem and shipment.problem.value,
-        provider_id=shipment.provider_id or None,
-    )
-
-
-def to_shipment(row: RowMapping) -> Shipment:
-    return from_row(
-        Shipment,
-        row,
-        provider=RateProvider(row["provider"]),
-        collection=CollectionMethod(row["collection"]),
-        status=ShipmentStatus(row["status"]),
-        problem=row["problem"] and ShipmentProblem(row["problem"]),
-        provider_id=row["provider_id"] or "",
-    )
-
-
-_SHIPMENTS = AggregateMapping(
-    table=shipments,
-    to_row=_to_row,
-    from_row=to_shipment,
-    missing=ShipmentNotFound,
-    refusals={"uq_shipments_live": AlreadyBooked},
-)
 
 
 class SqlShipmentQueries(SqlQueries):

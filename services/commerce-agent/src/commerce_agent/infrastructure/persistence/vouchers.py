@@ -22,7 +22,6 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.dialects.postgresql import insert as upsert
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.voucher_queries import VoucherOverview
@@ -85,11 +84,32 @@ HOLDS_USE = orders.c.status.not_in(ENDED_UNPAID_STATUSES) & ~orders.c.is_test
 """Which of the orders with a ``voucher_id`` count. A draft never has one."""
 
 
+def _to_row(voucher: Voucher) -> Row:
+    discount = discount_row(voucher.terms.discount)
+    return to_row(
+        voucher.terms, vouchers, but=("created_at",), code=voucher.code, discount=discount
+    )
+
+
+def to_voucher(row: RowMapping) -> Voucher:
+    return from_row(
+        Voucher, row, terms=from_row(VoucherTerms, row, discount=to_discount(row["discount"]))
+    )
+
+
 class SqlVoucherRepository(OneRowRepository[Voucher]):
     """SQL implementation of `VoucherRepository`."""
 
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id, _VOUCHERS)
+    _mapping = AggregateMapping(
+        table=vouchers,
+        to_row=_to_row,
+        from_row=to_voucher,
+        missing=VoucherNotFound,
+        refusals={
+            "uq_vouchers_tenant_id_code": VoucherCodeTaken,
+            "fk_orders_voucher": VoucherInUse,
+        },
+    )
 
     async def find(self, voucher_id: VoucherId) -> Voucher | None:
         return await self._first(vouchers.c.id == voucher_id)
@@ -153,31 +173,6 @@ class SqlVoucherRepository(OneRowRepository[Voucher]):
         columns = ["tenant_id", "customer_id", "checksum", "tried_at"]
         copy = upsert(voucher_misses).from_select(columns, misses)
         await self._connection.execute(copy.on_conflict_do_nothing())
-
-
-def _to_row(voucher: Voucher) -> Row:
-    discount = discount_row(voucher.terms.discount)
-    return to_row(
-        voucher.terms, vouchers, but=("created_at",), code=voucher.code, discount=discount
-    )
-
-
-def to_voucher(row: RowMapping) -> Voucher:
-    return from_row(
-        Voucher, row, terms=from_row(VoucherTerms, row, discount=to_discount(row["discount"]))
-    )
-
-
-_VOUCHERS = AggregateMapping(
-    table=vouchers,
-    to_row=_to_row,
-    from_row=to_voucher,
-    missing=VoucherNotFound,
-    refusals={
-        "uq_vouchers_tenant_id_code": VoucherCodeTaken,
-        "fk_orders_voucher": VoucherInUse,
-    },
-)
 
 
 class SqlVoucherQueries(SqlQueries):

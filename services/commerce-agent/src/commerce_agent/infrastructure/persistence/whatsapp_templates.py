@@ -5,23 +5,20 @@ from dataclasses import asdict
 
 from sqlalchemy import Column, Index, Integer, RowMapping, Text, text
 from sqlalchemy.dialects.postgresql import JSONB, UUID
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.channels.template import (
-    TemplateCategory,
     TemplateStatus,
     WhatsAppTemplate,
     WhatsAppTemplateExists,
     WhatsAppTemplateNotFound,
 )
-from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
 )
-from shared.kernel.ids import ChannelId, TenantId
+from shared.kernel.ids import ChannelId
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import (
     belongs_to,
@@ -56,27 +53,13 @@ whatsapp_templates = entity_table(
 )
 
 
-class SqlWhatsAppTemplateRepository(OneRowRepository[WhatsAppTemplate]):
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id, _TEMPLATES)
-
-    async def list(self, channel_id: ChannelId | None = None) -> Sequence[WhatsAppTemplate]:
-        where = [whatsapp_templates.c.status != TemplateStatus.DELETED.value]
-        if channel_id is not None:
-            where.append(whatsapp_templates.c.channel_id == channel_id)
-        return sorted(await self._all(*where), key=lambda each: (each.name, each.language))
-
-
 def _to_row(template: WhatsAppTemplate) -> Row:
     return to_row(
         template,
         whatsapp_templates,
         but=("created_at",),
-        category=template.category.value,
-        status=template.status.value,
         content=asdict(template.content),
         fields=dict(template.fields),
-        notification=template.notification and template.notification.value,
     )
 
 
@@ -85,17 +68,21 @@ def _from_row(row: RowMapping) -> WhatsAppTemplate:
     return from_row(
         WhatsAppTemplate,
         row,
-        category=TemplateCategory(row["category"]),
-        status=TemplateStatus(row["status"]),
         content=TemplateContent(**content | {"buttons": tuple(content["buttons"])}),
-        notification=NotificationKind(row["notification"]) if row["notification"] else None,
     )
 
 
-_TEMPLATES = AggregateMapping(
-    table=whatsapp_templates,
-    to_row=_to_row,
-    from_row=_from_row,
-    missing=WhatsAppTemplateNotFound,
-    refusals={"uq_whatsapp_templates_name": WhatsAppTemplateExists},
-)
+class SqlWhatsAppTemplateRepository(OneRowRepository[WhatsAppTemplate]):
+    _mapping = AggregateMapping(
+        table=whatsapp_templates,
+        to_row=_to_row,
+        from_row=_from_row,
+        missing=WhatsAppTemplateNotFound,
+        refusals={"uq_whatsapp_templates_name": WhatsAppTemplateExists},
+    )
+
+    async def list(self, channel_id: ChannelId | None = None) -> Sequence[WhatsAppTemplate]:
+        where = [whatsapp_templates.c.status != TemplateStatus.DELETED.value]
+        if channel_id is not None:
+            where.append(whatsapp_templates.c.channel_id == channel_id)
+        return sorted(await self._all(*where), key=lambda each: (each.name, each.language))

@@ -91,7 +91,6 @@ async def recipients(tx: Transaction, *, with_all_admins: bool = False) -> dict[
         row.id: from_row(
             Recipient,
             row._mapping,
-            role=Role(row.role),
             viewer=Viewer(
                 tenant_id=tx.tenant_id,
                 id=row.id,
@@ -102,7 +101,6 @@ async def recipients(tx: Transaction, *, with_all_admins: bool = False) -> dict[
             if row.role == Role.AGENT
             else None,
             denied_rights=denied_rights(Role(row.role), row.preset, row.rights, row.agent_rights),
-            language=Language(row.language),
         )
         for row in rows
     }

@@ -13,7 +13,6 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.tables import payment_proofs
-from shared.health.problems import ProblemKind
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import bank_feeds, tenants
 
@@ -54,12 +53,7 @@ class SqlBankFeedStore(TenantStore):
         row = (await self._connection.execute(query)).mappings().first()
         if row is None:
             return None
-        return from_row(
-            BankFeed,
-            row,
-            accounts=_ACCOUNTS.validate_python(row["accounts"]),
-            problem=ProblemKind(row["problem"]) if row["problem"] else None,
-        )
+        return from_row(BankFeed, row, accounts=_ACCOUNTS.validate_python(row["accounts"]))
 
     async def needs_refresh(self) -> bool:
         query = select(_NEEDS_REFRESH).where(
@@ -86,7 +80,6 @@ class SqlBankFeedStore(TenantStore):
             bank_feeds,
             but=("provider", "created_at"),
             accounts=_ACCOUNTS.dump_python(feed.accounts, mode="json", exclude_defaults=True),
-            problem=feed.problem.value if feed.problem else None,
         )
         row["id"] = feed.id
         statement = insert(bank_feeds).values(tenant_id=self._tenant_id, **row)

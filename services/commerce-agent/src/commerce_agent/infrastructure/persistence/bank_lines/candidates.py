@@ -223,7 +223,7 @@ class SqlBankMatchStore(TenantStore):
         found = defaultdict(list)
         for row in (await self._connection.execute(query)).mappings():
             for amount in {row["due_now"], row["outstanding"]}:
-                found[amount].append(from_row(Claimant, row, status=OrderStatus(row["status"])))
+                found[amount].append(from_row(Claimant, row))
         return dict(found)
 
     async def unlinked_entries(
@@ -316,10 +316,7 @@ class SqlBankMatchStore(TenantStore):
         )
         query = unpaid.where(orders.c.status == OrderStatus.CONFIRMED).union_all(ended)
         rows = await self._connection.execute(query)
-        return [
-            from_row(OpenOrder, row, earlier_dues=tuple(row["earlier_dues"]))
-            for row in rows.mappings()
-        ]
+        return [from_row(OpenOrder, row) for row in rows.mappings()]
 
     async def open_proposals(self) -> list[CustomersProposal]:
         chat = conversations.c
@@ -470,11 +467,4 @@ class SqlBankMatchStore(TenantStore):
 
 def to_entry(row: RowMapping) -> RecordedEntry:
     source = row["source"] and AccountKind(row["source"])
-    return from_row(
-        RecordedEntry,
-        row,
-        ids=tuple(row["ids"]),
-        kind=LinkKind(row["kind"]),
-        source=source,
-        order_ids=tuple(row["order_ids"] or ()),
-    )
+    return from_row(RecordedEntry, row, source=source, order_ids=tuple(row["order_ids"] or ()))

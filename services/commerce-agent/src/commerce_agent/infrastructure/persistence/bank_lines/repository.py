@@ -25,11 +25,10 @@ from commerce_agent.domain.entities.bank_line import (
     BankLine,
     BankLineNotFound,
     LineLink,
-    LineOrigin,
     LineReport,
     LinkKind,
 )
-from commerce_agent.domain.value_objects.bank_readings import Coverage, LineSource
+from commerce_agent.domain.value_objects.bank_readings import Coverage
 from commerce_agent.infrastructure.persistence.bank_lines.tables import (
     bank_line_links,
     bank_lines,
@@ -222,11 +221,7 @@ async def with_links(
         from_row(
             BankLine,
             row,
-            origin=row["origin"] and LineOrigin(row["origin"]),
-            sources=tuple(map(LineSource, row["sources"])),
             reports=_REPORTS.validate_python(row["reports"]),
-            rejected_ids=frozenset(row["rejected_ids"]),
-            candidate_ids=None if row["candidate_ids"] is None else frozenset(row["candidate_ids"]),
             links=tuple(links.get(row["id"], ())),
         )
         for row in rows
@@ -249,11 +244,7 @@ def _to_row(line: BankLine) -> Row:
         bank_lines,
         whole_amount=line.whole_amount,
         is_explained=line.is_explained,
-        origin=line.origin and line.origin.value,
         reports=_REPORTS.dump_python(line.reports, mode="json"),
-        rejected_ids=sorted(line.rejected_ids),
-        candidate_ids=None if line.candidate_ids is None else sorted(line.candidate_ids),
-        sources=[source.value for source in line.sources],
     )
 
 

@@ -50,18 +50,19 @@ class TenantStore:
 class OneRowRepository[A: Versioned](TenantStore):
     """Base repository for one tenant's single-row aggregates, inside a transaction."""
 
-    def __init__(
-        self, connection: AsyncConnection, tenant_id: TenantId, how: AggregateMapping[A]
-    ) -> None:
+    _mapping: AggregateMapping[A]
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         super().__init__(connection, tenant_id)
-        self._mapping = how
-        self._identity_map: IdentityMap[A] = IdentityMap(how.to_row)
+        self._identity_map: IdentityMap[A] = IdentityMap(self._mapping.to_row)
+
+    async def find(self, wanted: UUID) -> A | None:
+        is_wanted = self._mapping.table.c.id == wanted
+        return self._identity_map.find(wanted) or await self._first(is_wanted)
 
     async def get(self, wanted: UUID) -> A:
         """Return an aggregate by id, or raise the mapping's `NotFound` error."""
-        found = self._identity_map.find(wanted) or await self._first(
-            self._mapping.table.c.id == wanted
-        )
+        found = self._identity_map.find(wanted) or await self.find(wanted)
         if found is None:
             raise self._mapping.missing
         return found

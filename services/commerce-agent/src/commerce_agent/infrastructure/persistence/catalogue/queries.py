@@ -155,7 +155,6 @@ def to_product_row(row: Mapping[Any, Any], sold_as: Sequence[VariantRow]) -> Pro
     return from_row(
         ProductRow,
         row,
-        images=tuple(row["images"]),
         variants=tuple(sold_as),
         option_groups=from_stored(tuple[OptionGroup, ...], row["option_groups"]),
         deposit=DepositRule(**row["deposit"]) if row["deposit"] else None,

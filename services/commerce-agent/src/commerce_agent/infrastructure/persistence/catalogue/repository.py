@@ -447,7 +447,6 @@ def _to_row(product: Product) -> Row:
         product,
         products,
         but=("search", "has_photo", "created_at", "updated_at"),
-        images=list(product.images),
         option_groups=product.option_groups,
         deposit=product.deposit or {},
         axes=product.axes,
@@ -470,7 +469,6 @@ def _to_product(row: Mapping[Any, Any], variant_rows: Sequence[Mapping[Any, Any]
     return from_row(
         Product,
         row,
-        images=tuple(row["images"]),
         variants=tuple(_to_variant(variant) for variant in variant_rows),
         option_groups=from_stored(tuple[OptionGroup, ...], row["option_groups"]),
         deposit=DepositRule(**row["deposit"]) if row["deposit"] else None,

@@ -11,7 +11,7 @@ from commerce_agent.application.queries.stock_queries import (
     StockMovement,
     UnexplainedCount,
 )
-from commerce_agent.domain.value_objects.catalogue.stock import MovementKind, Shelf, StockMode
+from commerce_agent.domain.value_objects.catalogue.stock import Shelf, StockMode
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.catalogue.low_stock import IS_LOW
@@ -129,7 +129,6 @@ class SqlStockQueries(SqlQueries):
             lambda row: from_row(
                 StockMovement,
                 row,
-                kind=MovementKind(row["kind"]),
                 order_id=row["for_order"],
                 is_undo=row["undoes"] is not None,
                 unit=to_unit(row),

@@ -6,7 +6,6 @@ from typing import Any
 
 from sqlalchemy import RowMapping, delete, select, text, update
 from sqlalchemy.dialects.postgresql import insert
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.conversation_queries import (
     MAX_COUNT,
@@ -138,17 +137,13 @@ class SqlParticipants(TenantStore):
         }
 
 
-class SqlNoteRepository(OneRowRepository[Note]):
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id, _NOTES)
-
-
 def _to_row(note: Note) -> Row:
-    return to_row(note, notes, body=note.text, mentions=list(note.mentions))
+    return to_row(note, notes, body=note.text)
 
 
 def to_note(row: RowMapping) -> Note:
-    return from_row(Note, row, text=row["body"], mentions=tuple(row["mentions"]))
+    return from_row(Note, row, text=row["body"])
 
 
-_NOTES = AggregateMapping(table=notes, to_row=_to_row, from_row=to_note, missing=NoteNotFound)
+class SqlNoteRepository(OneRowRepository[Note]):
+    _mapping = AggregateMapping(table=notes, to_row=_to_row, from_row=to_note, missing=NoteNotFound)

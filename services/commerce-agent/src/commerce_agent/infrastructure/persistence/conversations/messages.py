@@ -630,7 +630,6 @@ def _stored(row: Row[Any]) -> StoredMessage:
         row._mapping,
         original=row.content.get(ORIGINAL_BODY, row.body),
         is_revoked=row.revoked_at is not None,
-        answered_how=MessageResolution(row.answered_how) if row.answered_how else None,
         edit_ids=tuple(row.content.get(_EDIT_IDS, ())),
         is_broadcast=BROADCAST_LIST in row.content,
     )

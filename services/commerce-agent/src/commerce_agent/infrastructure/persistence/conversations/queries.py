@@ -25,15 +25,9 @@ from commerce_agent.application.queries.page import Page, Paging, parse_timestam
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.services.text.message_text import describe
-from commerce_agent.domain.value_objects.conversation_state import (
-    ConversationState,
-    ConversationStatus,
-    Owner,
-)
 from commerce_agent.domain.value_objects.ids import LabelId, ReplyId, UserId
 from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES
 from commerce_agent.domain.value_objects.pause_cause import PauseCause
-from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.filters import filter_condition
@@ -346,12 +340,8 @@ def _conversation(row: Mapping[Any, Any]) -> ConversationRow:
     return from_row(
         ConversationRow,
         row,
-        owner=Owner(row["owner"]),
         owner_reason=cause and PauseCause(cause).sentence(row["pause_detail"]),
-        state=ConversationState(row["state"]),
         last_text=preview,
-        status=ConversationStatus(row["status"]),
-        priority=TicketPriority(row["priority"]),
         labels=tuple(
             LabelSummary(id=LabelId(UUID(label_id)), name=name, color=color)
             for label_id, name, color in row["labels"] or ()

@@ -33,13 +33,11 @@ from commerce_agent.domain.repositories.conversation_repository import (
 )
 from commerce_agent.domain.value_objects.conversation_state import (
     ConversationState,
-    ConversationStatus,
     Owner,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, UserId
 from commerce_agent.domain.value_objects.pause_cause import PauseCause
 from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
-from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.merge import merge_conversations
 from commerce_agent.infrastructure.persistence.conversations.state import FOLLOWED_STATE_SQL
@@ -441,12 +439,7 @@ def _conversation(row: Mapping[Any, Any]) -> Conversation:
     return from_row(
         Conversation,
         row,
-        owner=Owner(row["owner"]),
-        pause_cause=row["pause_cause"] and PauseCause(row["pause_cause"]),
-        state=ConversationState(row["state"]),
         handover=HandOver(**row["handover"]) if row["handover"] else None,
-        status=ConversationStatus(row["status"]),
-        priority=TicketPriority(row["priority"]),
         attention=frozenset(map(Attention, row["attention"] or ())),
     )
 
@@ -466,12 +459,7 @@ def _columns(conversation: Conversation) -> dict[str, Any]:
             "created_at",
             "forget_check_at",
         ),
-        owner=conversation.owner.value,
-        pause_cause=conversation.pause_cause and conversation.pause_cause.value,
-        state=conversation.state.value,
         handover=None if handover is None else asdict(handover),
-        status=conversation.status.value,
-        priority=conversation.priority.value,
         next_at=conversation.next_at,
         attention=sorted(reason.value for reason in conversation.attention) or None,
     )

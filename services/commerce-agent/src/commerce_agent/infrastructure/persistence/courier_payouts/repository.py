@@ -47,7 +47,6 @@ class SqlCourierPayoutRepository(TenantStore):
             courier_payouts,
             currency=payout.amount.currency,
             parcels=parcels,
-            payment_ids=list(payout.payment_ids),
             **{name: getattr(payout, name).amount for name in _AMOUNTS},
         )
         keys = {"tenant_id": self._tenant_id, "id": payout.id}
@@ -97,6 +96,5 @@ def to_payout(row: RowMapping) -> CourierPayout:
         CourierPayout,
         row,
         parcels=parcels,
-        payment_ids=tuple(row["payment_ids"]),
         **{name: Money(row[name], currency) for name in _AMOUNTS},
     )

@@ -124,8 +124,6 @@ def _to_row(row: Mapping[Any, Any], vip: VipRule) -> CustomerRow:
         row,
         total_spent=Money(row["total_spent"], row["currency"]),
         is_vip=vip.includes(orders=row["total_orders"], spent=row["total_spent"]),
-        ai_mode=row["ai_mode"] and AiMode(row["ai_mode"]),
-        addresses=tuple(row["addresses"]),
         marketing_consent=to_marketing_consent(row),
     )
 
@@ -231,7 +229,6 @@ def _to_entry(row: Row[Any], language: str) -> TimelineEntry:
     return from_row(
         TimelineEntry,
         row._mapping,
-        kind=TimelineKind(row.kind),
         text=_entry_text(row, language),
         amount=None if row.amount is None else Money(row.amount, row.currency),
     )

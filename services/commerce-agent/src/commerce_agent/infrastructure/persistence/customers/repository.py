@@ -6,17 +6,17 @@ from typing import Any
 
 from sqlalchemy import bindparam, delete, func, select, text, update
 from sqlalchemy.dialects.postgresql import aggregate_order_by
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
-from commerce_agent.domain.value_objects.ai_mode import AiMode
 from commerce_agent.domain.value_objects.customers.contact import ConsentSource, MarketingConsent
 from commerce_agent.domain.value_objects.customers.phone import Phone
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
-from commerce_agent.domain.value_objects.tenants.locale import Language
-from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
-from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
 from commerce_agent.infrastructure.persistence.customers.erasure import erase_customer_data
 from commerce_agent.infrastructure.persistence.orders.sale_kinds import counts_as_sale_sql
 from commerce_agent.infrastructure.persistence.tables import customer_aliases, customers
@@ -113,25 +113,46 @@ _TAKE_FORMER_ADDRESSES = text(
 )
 
 
-class SqlCustomerRepository(TenantStore):
+def address_lock_names(tenant_id: TenantId, addresses: Iterable[str]) -> list[str]:
+    """Return the names of the locks on WhatsApp addresses, sorted to prevent deadlocks."""
+    return [f"{tenant_id} {address}" for address in sorted(set(addresses))]
+
+
+def _columns(row: Row) -> Row:
+    return {name: value for name, value in row.items() if name != "addresses"}
+
+
+def _to_row(customer: Customer) -> Row:
+    consent = customer.marketing_consent
+    return to_row(
+        customer,
+        customers,
+        but=("total_orders", "total_spent", "former_addresses", "moved_at", "created_at"),
+        addresses=customer.addresses,
+        marketing_consent_source=consent and consent.source.value,
+        marketing_consent_at=consent and consent.given_at,
+    )
+
+
+def _to_customer(row: Mapping[Any, Any]) -> Customer:
+    return from_row(Customer, row, marketing_consent=to_marketing_consent(row))
+
+
+def to_marketing_consent(row: Mapping[Any, Any]) -> MarketingConsent | None:
+    """Read the consent columns of a customer's row."""
+    if row["marketing_consent_at"] is None:
+        return None
+    return MarketingConsent(
+        ConsentSource(row["marketing_consent_source"]), row["marketing_consent_at"]
+    )
+
+
+class SqlCustomerRepository(OneRowRepository[Customer]):
     """SQL repository for one tenant's customers, inside a transaction."""
 
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id)
-        self._identity_map: IdentityMap[Customer] = IdentityMap(_to_row)
-
-    async def get(self, customer_id: CustomerId) -> Customer:
-        customer = await self.find(customer_id)
-        if customer is None:
-            raise CustomerNotFound
-        return customer
-
-    async def find(self, customer_id: CustomerId) -> Customer | None:
-        known = self._identity_map.find(customer_id)
-        if known is not None:
-            return known
-        found = await self._select(customers.c.id == customer_id)
-        return found[0] if found else None
+    _mapping = AggregateMapping(
+        table=customers, to_row=_to_row, from_row=_to_customer, missing=CustomerNotFound
+    )
 
     async def find_by_addresses(self, addresses: Iterable[str]) -> tuple[Customer, ...]:
         wanted = sorted(set(addresses))
@@ -154,8 +175,7 @@ class SqlCustomerRepository(TenantStore):
 
     async def find_former_owner(self, addresses: Sequence[str], *, at: datetime) -> Customer | None:
         had_one = customers.c.former_addresses.overlap(list(addresses))
-        found = await self._select((customers.c.moved_at > at) & had_one)
-        return found[0] if found else None
+        return await self._first((customers.c.moved_at > at) & had_one)
 
     async def has_address(self, address: str) -> bool:
         values = {"tenant": self._tenant_id, "address": address}
@@ -201,9 +221,6 @@ class SqlCustomerRepository(TenantStore):
             await self._connection.execute(_LOCK_CUSTOMER, params)
             await self._connection.execute(_COUNT_ORDERS, params)
 
-    def add(self, customer: Customer) -> None:
-        self._identity_map.add(customer)
-
     async def flush(self) -> list[DomainEvent]:
         for customer in self._identity_map.new():
             key = {"tenant": self._tenant_id, "id": customer.id, "version": customer.version}
@@ -215,13 +232,13 @@ class SqlCustomerRepository(TenantStore):
                 await self._save_addresses(customer, known=before["addresses"])
         return self._identity_map.settle()
 
-    async def _select(self, where: Any) -> Sequence[Customer]:
-        return [self._identity_map.load(each) for each in await self._read(where)]
+    async def _all(self, *where: Any) -> list[Customer]:
+        return [self._identity_map.load(each) for each in await self._read(*where)]
 
-    async def _read(self, where: Any) -> Sequence[Customer]:
+    async def _read(self, *where: Any) -> Sequence[Customer]:
         query = (
             select(*CUSTOMER_COLUMNS)
-            .where(customers.c.tenant_id == self._tenant_id, where)
+            .where(customers.c.tenant_id == self._tenant_id, *where)
             .order_by(customers.c.id)
         )
         rows = (await self._connection.execute(query)).mappings()
@@ -236,48 +253,3 @@ class SqlCustomerRepository(TenantStore):
                 continue
             if not await _CLAIM_ADDRESS.fetch(self._connection, key | {"address": address}):
                 raise AddressTaken
-
-
-def address_lock_names(tenant_id: TenantId, addresses: Iterable[str]) -> list[str]:
-    """Return the names of the locks on WhatsApp addresses, sorted to prevent deadlocks."""
-    return [f"{tenant_id} {address}" for address in sorted(set(addresses))]
-
-
-def _columns(row: Row) -> Row:
-    return {name: value for name, value in row.items() if name != "addresses"}
-
-
-def _to_row(customer: Customer) -> Row:
-    consent = customer.marketing_consent
-    return to_row(
-        customer,
-        customers,
-        but=("total_orders", "total_spent", "former_addresses", "moved_at", "created_at"),
-        language=None if customer.language is None else customer.language.value,
-        ai_mode=customer.ai_mode and customer.ai_mode.value,
-        written_language=customer.written_language and customer.written_language.value,
-        addresses=customer.addresses,
-        marketing_consent_source=consent and consent.source.value,
-        marketing_consent_at=consent and consent.given_at,
-    )
-
-
-def _to_customer(row: Mapping[Any, Any]) -> Customer:
-    return from_row(
-        Customer,
-        row,
-        language=None if row["language"] is None else Language(row["language"]),
-        written_language=row["written_language"] and Language(row["written_language"]),
-        ai_mode=row["ai_mode"] and AiMode(row["ai_mode"]),
-        addresses=tuple(row["addresses"]),
-        marketing_consent=to_marketing_consent(row),
-    )
-
-
-def to_marketing_consent(row: Mapping[Any, Any]) -> MarketingConsent | None:
-    """Read the consent columns of a customer's row."""
-    if row["marketing_consent_at"] is None:
-        return None
-    return MarketingConsent(
-        ConsentSource(row["marketing_consent_source"]), row["marketing_consent_at"]
-    )

@@ -9,7 +9,6 @@ from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.domain.entities.expense import (
     Expense,
-    ExpenseCategory,
     ExpenseNotFound,
     ExpenseSource,
 )
@@ -46,6 +45,4 @@ class SqlExpenseRepository(TenantStore):
 
 
 def to_expense(row: RowMapping) -> Expense:
-    return from_row(
-        Expense, row, source=ExpenseSource(row["source"]), category=ExpenseCategory(row["category"])
-    )
+    return from_row(Expense, row)

@@ -72,10 +72,7 @@ class SqlSupplierDebtRepository(TenantStore):
     async def _select(self, *where: ColumnElement[bool]) -> list[SupplierEntry]:
         query = select(entries).filter_by(tenant_id=self._tenant_id, is_void=False).where(*where)
         rows = await self._connection.execute(query.order_by(entries.c.happened_at, entries.c.id))
-        return [
-            from_row(SupplierEntry, row, category=ExpenseCategory(row["category"]))
-            for row in rows.mappings()
-        ]
+        return [from_row(SupplierEntry, row) for row in rows.mappings()]
 
 
 class SqlSupplierDebtQueries(SqlQueries):

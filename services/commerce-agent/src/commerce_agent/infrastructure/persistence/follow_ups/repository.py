@@ -6,17 +6,14 @@ from typing import Any, Final
 
 from sqlalchemy import RowMapping, func, select, text
 from sqlalchemy.dialects.postgresql import insert
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.follow_up import (
     FollowUp,
     FollowUpNotFound,
-    FollowUpState,
     SkipReason,
 )
 from commerce_agent.domain.value_objects.follow_up_rules import (
     DEFAULT_RULES,
-    FollowUpKind,
     FollowUpRule,
     FollowUpRules,
 )
@@ -32,7 +29,7 @@ from commerce_agent.infrastructure.persistence.conversations.trial import (
 )
 from commerce_agent.infrastructure.persistence.follow_ups.tables import IS_OPEN, follow_ups
 from commerce_agent.infrastructure.persistence.tables import conversations, messages
-from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.ids import ConversationId
 from shared.persistence.mapping import from_row, to_row
 
 _OBSTACLE: Final = text(
@@ -84,11 +81,20 @@ _RATING_QUESTION: Final = text(
 )
 
 
+def _to_row(follow_up: FollowUp) -> Row:
+    return to_row(follow_up, follow_ups)
+
+
+def _from_row(row: RowMapping) -> FollowUp:
+    return from_row(FollowUp, row)
+
+
 class SqlFollowUpRepository(OneRowRepository[FollowUp]):
     """SQL implementation of `FollowUpRepository`."""
 
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id, _FOLLOW_UPS)
+    _mapping = AggregateMapping(
+        table=follow_ups, to_row=_to_row, from_row=_from_row, missing=FollowUpNotFound
+    )
 
     async def add_once(self, follow_up: FollowUp) -> bool:
         row = _to_row(follow_up) | {"tenant_id": self._tenant_id, "id": follow_up.id}
@@ -154,27 +160,6 @@ class SqlFollowUpRepository(OneRowRepository[FollowUp]):
         }
         found = await self._connection.scalar(_RATING_QUESTION, values)
         return await self.get(found) if found else None
-
-
-def _to_row(follow_up: FollowUp) -> Row:
-    return to_row(
-        follow_up, follow_ups, kind=follow_up.kind, state=follow_up.state, reason=follow_up.reason
-    )
-
-
-def _from_row(row: RowMapping) -> FollowUp:
-    return from_row(
-        FollowUp,
-        row,
-        kind=FollowUpKind(row["kind"]),
-        state=FollowUpState(row["state"]),
-        reason=row["reason"] and SkipReason(row["reason"]),
-    )
-
-
-_FOLLOW_UPS: Final = AggregateMapping(
-    table=follow_ups, to_row=_to_row, from_row=_from_row, missing=FollowUpNotFound
-)
 
 
 def follow_up_rules_row(rules: FollowUpRules) -> Row:

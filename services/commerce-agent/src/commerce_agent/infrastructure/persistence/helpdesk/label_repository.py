@@ -42,14 +42,30 @@ _APPLY = """
 """
 
 
+def _to_row(label: Label) -> Row:
+    return to_row(label, labels, but=("created_at",))
+
+
+def to_label(row: RowMapping) -> Label:
+    return from_row(Label, row)
+
+
 class SqlLabelRepository(OneRowRepository[Label]):
+    _mapping = AggregateMapping(
+        table=labels,
+        to_row=_to_row,
+        from_row=to_label,
+        missing=LabelNotFound,
+        refusals={"uq_labels_tenant_id_name": LabelNameTaken},
+    )
+
     def __init__(
         self,
         connection: AsyncConnection,
         tenant_id: TenantId,
         visibility: VisibilityFilter = EVERYTHING,
     ) -> None:
-        super().__init__(connection, tenant_id, _LABELS)
+        super().__init__(connection, tenant_id)
         self._visibility = visibility
 
     async def usable(self) -> Sequence[Label]:
@@ -92,20 +108,3 @@ class SqlLabelRepository(OneRowRepository[Label]):
             .returning(conversation_labels.c.conversation_id, conversation_labels.c.label_id)
         )
         return [LabelAssignment(*row) for row in await self._connection.execute(statement)]
-
-
-def _to_row(label: Label) -> Row:
-    return to_row(label, labels, but=("created_at",))
-
-
-def to_label(row: RowMapping) -> Label:
-    return from_row(Label, row)
-
-
-_LABELS = AggregateMapping(
-    table=labels,
-    to_row=_to_row,
-    from_row=to_label,
-    missing=LabelNotFound,
-    refusals={"uq_labels_tenant_id_name": LabelNameTaken},
-)

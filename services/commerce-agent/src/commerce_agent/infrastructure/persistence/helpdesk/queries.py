@@ -7,7 +7,7 @@ from sqlalchemy import func, or_, select
 from commerce_agent.application.queries.helpdesk_queries import AppliedLabelRow
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.conversation import ConversationNotFound
-from commerce_agent.domain.entities.label import AppliedBy, Label, LabelNotFound
+from commerce_agent.domain.entities.label import Label, LabelNotFound
 from commerce_agent.domain.entities.quick_reply import QuickReply, QuickReplyNotFound
 from commerce_agent.domain.value_objects.ids import LabelId, QuickReplyId
 from commerce_agent.infrastructure.persistence.base.queries import ViewerQueries
@@ -74,11 +74,7 @@ class SqlHelpdeskQueries(ViewerQueries):
         rows = (await self._execute(tenant_id, query, params)).all()
         if not rows:
             raise ConversationNotFound
-        return [
-            from_row(AppliedLabelRow, row._mapping, applied_by=AppliedBy(row.applied_by))
-            for row in rows
-            if row.label_id is not None
-        ]
+        return [from_row(AppliedLabelRow, row._mapping) for row in rows if row.label_id is not None]
 
     async def quick_reply(self, tenant_id: TenantId, reply_id: QuickReplyId) -> QuickReply:
         """Raises `QuickReplyNotFound`."""

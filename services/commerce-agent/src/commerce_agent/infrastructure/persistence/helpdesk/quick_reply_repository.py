@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import asdict
 
 from sqlalchemy import RowMapping, update
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.quick_reply import (
     QuickReply,
@@ -18,13 +17,25 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     OneRowRepository,
 )
 from commerce_agent.infrastructure.persistence.helpdesk.tables import quick_replies
-from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row, to_row
 
 
+def _to_row(reply: QuickReply) -> Row:
+    return to_row(reply, quick_replies, but=("used", "created_at"), **asdict(reply.draft))
+
+
+def to_quick_reply(row: RowMapping) -> QuickReply:
+    return from_row(QuickReply, row, draft=from_row(ReplyDraft, row))
+
+
 class SqlQuickReplyRepository(OneRowRepository[QuickReply]):
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id, _REPLIES)
+    _mapping = AggregateMapping(
+        table=quick_replies,
+        to_row=_to_row,
+        from_row=to_quick_reply,
+        missing=QuickReplyNotFound,
+        refusals={"uq_quick_replies_tenant_id_shortcut": ShortcutTaken},
+    )
 
     async def find_by_shortcut(self, shortcut: str) -> QuickReply | None:
         return await self._first(quick_replies.c.shortcut == shortcut, quick_replies.c.active)
@@ -38,20 +49,3 @@ class SqlQuickReplyRepository(OneRowRepository[QuickReply]):
             .where(quick_replies.c.tenant_id == self._tenant_id, quick_replies.c.id == reply.id)
             .values(used=quick_replies.c.used + 1)
         )
-
-
-def _to_row(reply: QuickReply) -> Row:
-    return to_row(reply, quick_replies, but=("used", "created_at"), **asdict(reply.draft))
-
-
-def to_quick_reply(row: RowMapping) -> QuickReply:
-    return from_row(QuickReply, row, draft=from_row(ReplyDraft, row))
-
-
-_REPLIES = AggregateMapping(
-    table=quick_replies,
-    to_row=_to_row,
-    from_row=to_quick_reply,
-    missing=QuickReplyNotFound,
-    refusals={"uq_quick_replies_tenant_id_shortcut": ShortcutTaken},
-)

@@ -8,10 +8,7 @@ from sqlalchemy import RowMapping, func, select, text
 from commerce_agent.application.queries.knowledge_queries import EntryRow, QuestionRow
 from commerce_agent.application.queries.page import Page, Paging
 from commerce_agent.domain.entities.knowledge import (
-    EntryKind,
-    EntryStatus,
     KnowledgeEntry,
-    ReadWarning,
 )
 from commerce_agent.domain.services.knowledge.personal_details import (
     find_personal_details,
@@ -96,13 +93,7 @@ class SqlKnowledgeQueries(SqlQueries):
 
 
 def _entry_row(row: RowMapping) -> EntryRow:
-    return from_row(
-        EntryRow,
-        row,
-        kind=EntryKind(row["kind"]),
-        status=EntryStatus(row["status"]),
-        warnings=tuple(map(ReadWarning, row["warnings"])),
-    )
+    return from_row(EntryRow, row)
 
 
 def _question_row(

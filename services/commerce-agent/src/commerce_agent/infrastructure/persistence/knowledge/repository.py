@@ -7,7 +7,6 @@ from typing import Final
 from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, RowMapping, Table, delete, exists, func, insert, select, text
 from sqlalchemy import text as sql
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.knowledge import AskedQuestion, QuestionNotFound
 from commerce_agent.domain.entities.knowledge import (
@@ -15,7 +14,6 @@ from commerce_agent.domain.entities.knowledge import (
     EntryNotFound,
     EntryStatus,
     KnowledgeEntry,
-    ReadWarning,
     ReplyCorrection,
 )
 from commerce_agent.domain.services.knowledge.passages import Passage, passages_of
@@ -34,7 +32,7 @@ from commerce_agent.infrastructure.persistence.knowledge.tables import (
     knowledge_uploads,
     reply_corrections,
 )
-from shared.kernel.ids import ConversationId, TenantId, new_id
+from shared.kernel.ids import ConversationId, new_id
 from shared.persistence.mapping import from_row, to_row
 
 _CORRECTION: Final = TypeAdapter(ReplyCorrection)
@@ -54,9 +52,18 @@ _INSERT_PASSAGES: Final = text(
 )
 
 
+def _to_row(entry: KnowledgeEntry) -> Row:
+    return to_row(entry, knowledge_entries)
+
+
+def _to_entry(row: RowMapping) -> KnowledgeEntry:
+    return from_row(KnowledgeEntry, row)
+
+
 class SqlKnowledgeRepository(OneRowRepository[KnowledgeEntry]):
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id, _ENTRIES)
+    _mapping = AggregateMapping(
+        table=knowledge_entries, to_row=_to_row, from_row=_to_entry, missing=EntryNotFound
+    )
 
     async def find(self, entry_id: KnowledgeId) -> KnowledgeEntry | None:
         return await self._first(knowledge_entries.c.id == entry_id)
@@ -134,31 +141,6 @@ class SqlKnowledgeRepository(OneRowRepository[KnowledgeEntry]):
 
     def _of(self, table: Table, entry: KnowledgeEntry) -> tuple[ColumnElement[bool], ...]:
         return table.c.tenant_id == self._tenant_id, table.c.entry_id == entry.id
-
-
-def _to_row(entry: KnowledgeEntry) -> Row:
-    return to_row(
-        entry,
-        knowledge_entries,
-        kind=entry.kind.value,
-        status=entry.status.value,
-        warnings=[each.value for each in entry.warnings],
-    )
-
-
-def _to_entry(row: RowMapping) -> KnowledgeEntry:
-    return from_row(
-        KnowledgeEntry,
-        row,
-        kind=EntryKind(row["kind"]),
-        status=EntryStatus(row["status"]),
-        warnings=tuple(map(ReadWarning, row["warnings"])),
-    )
-
-
-_ENTRIES: Final = AggregateMapping(
-    table=knowledge_entries, to_row=_to_row, from_row=_to_entry, missing=EntryNotFound
-)
 
 
 STAFF_REPLIES: Final = """

@@ -11,7 +11,6 @@ from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.domain.entities.money_account import (
     AccountEntry,
-    AccountEntryKind,
     AccountEntryNotFound,
     AccountKind,
     MoneyAccount,
@@ -120,8 +119,8 @@ def accounts_of(tenant_id: TenantId) -> Select[Any]:
 
 
 def to_account(row: RowMapping) -> MoneyAccount:
-    return from_row(MoneyAccount, row, kind=AccountKind(row["kind"]))
+    return from_row(MoneyAccount, row)
 
 
 def _to_entry(row: RowMapping) -> AccountEntry:
-    return from_row(AccountEntry, row, kind=AccountEntryKind(row["kind"]))
+    return from_row(AccountEntry, row)

@@ -106,7 +106,6 @@ class SqlReceivableQueries(SqlQueries):
                     due=Money(row["outstanding"], currency),
                     due_at=row["since"],
                     held_by_courier=row["awaits_remittance"],
-                    fulfilment_status=FulfilmentStatus(row["fulfilment_status"]),
                 )
             ),
             count=summed.orders,

@@ -559,7 +559,6 @@ def _to_row(order: Order) -> Row:
         but=_WRITTEN_ELSEWHERE,
         **derived_values(order),
         **due_date_row(order.due_date),
-        status=order.status.value,
         subtotal=order.subtotal.amount,
         charges=charge_rows(order.charges),
         included_charges=charge_rows(order.included_charges),
@@ -576,8 +575,6 @@ def _to_row(order: Order) -> Row:
         shown_digest=order.shown.digest if order.shown else None,
         called_off=order.called_off,
         requested=to_stored(RequestedCorrection | None, order.requested),
-        payment_method=order.payment_method.value if order.payment_method else None,
-        fulfilment_status=order.fulfilment_status.value,
         ready_on=order.ready and order.ready.day,
         ready_at=order.ready and order.ready.starts_at,
         lines=order.lines,
@@ -589,7 +586,6 @@ def to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Orde
     return from_row(
         Order,
         row,
-        status=OrderStatus(row["status"]),
         lines=tuple(_to_line(line, currency) for line in lines),
         ready=ReadyDay(row["ready_on"], row["ready_at"]) if row["ready_on"] else None,
         due_date=to_due_date(row),
@@ -605,8 +601,6 @@ def to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Orde
         shown=Recap(row["shown_digest"]) if row["shown_digest"] else None,
         called_off=from_stored(CancellationRequest | None, row["called_off"]),
         requested=from_stored(RequestedCorrection | None, row["requested"]),
-        payment_method=PaymentMethod(row["payment_method"]) if row["payment_method"] else None,
-        fulfilment_status=FulfilmentStatus(row["fulfilment_status"]),
     )
 
 

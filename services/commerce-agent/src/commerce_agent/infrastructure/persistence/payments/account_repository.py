@@ -5,7 +5,6 @@ from typing import Any
 
 from sqlalchemy import delete, update
 from sqlalchemy.exc import IntegrityError
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.payments.account import (
     PaymentAccount,
@@ -15,7 +14,6 @@ from commerce_agent.domain.entities.payments.account import (
 )
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     Row,
 )
@@ -25,19 +23,31 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 )
 from commerce_agent.infrastructure.persistence.payments.tables import payment_accounts
 from shared.kernel.events import DomainEvent
-from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row, to_row
+
+
+def _to_row(account: PaymentAccount) -> Row:
+    but = ("created_at", "needs_setup")
+    return to_row(account, payment_accounts, but=but)
+
+
+def _to_account(row: Mapping[Any, Any]) -> PaymentAccount:
+    return from_row(PaymentAccount, row)
 
 
 class SqlPaymentAccountRepository(OneRowRepository[PaymentAccount]):
     """SQL repository for one tenant's payment accounts, inside a transaction."""
 
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id, _MAPPING)
-
-    async def find(self, account_id: PaymentAccountId) -> PaymentAccount | None:
-        known = self._identity_map.find(account_id)
-        return known or await self._first(payment_accounts.c.id == account_id)
+    _mapping = AggregateMapping(
+        table=payment_accounts,
+        to_row=_to_row,
+        from_row=_to_account,
+        missing=PaymentAccountNotFound,
+        refusals={
+            "uq_payment_accounts_tenant_id_name": PaymentAccountNameTaken,
+            "uq_payment_accounts_default": VersionConflict,
+        },
+    )
 
     async def all(self) -> Sequence[PaymentAccount]:
         return await self._all()
@@ -61,31 +71,3 @@ class SqlPaymentAccountRepository(OneRowRepository[PaymentAccount]):
                 await self._write_changes(payment_accounts, account, changes)
             await self._insert_new()
         return self._identity_map.settle()
-
-
-def _to_row(account: PaymentAccount) -> Row:
-    but = ("created_at", "needs_setup")
-    return to_row(account, payment_accounts, but=but, provider=account.provider.value)
-
-
-def _to_account(row: Mapping[Any, Any]) -> PaymentAccount:
-    webhook_secret = row["webhook_secret_ciphertext"]
-    return from_row(
-        PaymentAccount,
-        row,
-        provider=PaymentProvider(row["provider"]),
-        secret_key_ciphertext=bytes(row["secret_key_ciphertext"]),
-        webhook_secret_ciphertext=None if webhook_secret is None else bytes(webhook_secret),
-    )
-
-
-_MAPPING = AggregateMapping(
-    table=payment_accounts,
-    to_row=_to_row,
-    from_row=_to_account,
-    missing=PaymentAccountNotFound,
-    refusals={
-        "uq_payment_accounts_tenant_id_name": PaymentAccountNameTaken,
-        "uq_payment_accounts_default": VersionConflict,
-    },
-)

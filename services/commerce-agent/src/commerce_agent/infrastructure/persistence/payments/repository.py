@@ -8,7 +8,6 @@ from uuid import UUID
 
 from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, Select, func, insert, select, text, union
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.payments.gateway import TransactionStatus
 from commerce_agent.application.ports.payments.stores import ProviderOperation
@@ -17,9 +16,13 @@ from commerce_agent.domain.entities.payments.attempt import ReportedSettlement
 from commerce_agent.domain.entities.payments.payout import Payout
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.ledger import Balance, LedgerAccount, Posting
-from commerce_agent.domain.value_objects.payments import PaymentCode, PaymentMethod, PaymentStatus
-from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
-from commerce_agent.infrastructure.persistence.base.repository import TenantStore
+from commerce_agent.domain.value_objects.payments import PaymentCode
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+    TenantStore,
+)
 from commerce_agent.infrastructure.persistence.orders.held_money import read_covered, select_held
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.tables import (
@@ -37,123 +40,6 @@ _BY_ORDER = ("moved", "kept_fees", "borne_fees", "advances", "remitted")
 _LOCK_TRANSACTION = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('transaction ' || :tenant || ' ' || :id, 0))"
 )
-
-
-class SqlPaymentRepository(TenantStore):
-    """SQL repository for one tenant's payments, inside a transaction."""
-
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id)
-        self._identity_map: IdentityMap[Payment] = IdentityMap(_to_row)
-
-    async def get(self, payment_id: PaymentId) -> Payment:
-        payment = await self.find(payment_id)
-        if payment is None:
-            raise PaymentNotFound
-        return payment
-
-    async def find(self, payment_id: PaymentId) -> Payment | None:
-        known = self._identity_map.find(payment_id)
-        return known or next(iter(await self._select(payments.c.id == payment_id)), None)
-
-    async def find_by_reference(
-        self, reference: str, account_id: PaymentAccountId | None = None
-    ) -> Payment | None:
-        where = (payments.c.reference == reference) & payments.c.account_id.is_not(None)
-        if account_id is not None:
-            where &= payments.c.account_id == account_id
-        return next(iter(await self._select(where)), None)
-
-    async def find_by_provider_id(self, provider_id: str) -> Payment | None:
-        return next(iter(await self._select(payments.c.provider_id == provider_id)), None)
-
-    async def of_order(self, order_id: OrderId) -> Sequence[Payment]:
-        return await self._select(payments.c.order_id == order_id)
-
-    async def receipts_of(self, order_id: OrderId) -> Sequence[Payment]:
-        return await self._select(concerns_order(self._tenant_id, order_id))
-
-    async def held_for(self, customer_id: CustomerId) -> Sequence[Payment]:
-        held = select_held(self._tenant_id, [customer_id]).with_only_columns(payments.c.id)
-        return await self._select(payments.c.id.in_(held))
-
-    async def orders_with_held(self, customer_id: CustomerId) -> Sequence[OrderId]:
-        held = select_held(self._tenant_id, [customer_id]).with_only_columns(payments.c.order_id)
-        return (await self._connection.scalars(held)).all()
-
-    async def covered_debts(self, customer_id: CustomerId) -> dict[OrderId, int]:
-        return await read_covered(self._connection, self._tenant_id, [customer_id])
-
-    async def find_unapplied(self, customer_id: CustomerId) -> Payment | None:
-        theirs = select(orders.c.id).filter_by(
-            tenant_id=self._tenant_id, customer_id=customer_id, is_test=False
-        )
-        found = await self._select(payments.c.order_id.in_(theirs) & (payments.c.unapplied > 0))
-        return next(iter(found), None)
-
-    def add(self, payment: Payment) -> None:
-        self._identity_map.add(payment)
-
-    async def flush(self) -> list[DomainEvent]:
-        for payment in self._identity_map.new():
-            values = {
-                "tenant_id": self._tenant_id,
-                "id": payment.id,
-                "order_id": payment.order_id,
-                "account_id": payment.account_id,
-                "is_production": payment.is_production,
-                "reference": payment.reference,
-                "amount": payment.amount.amount,
-                "currency": payment.amount.currency,
-                "created_at": payment.created_at,
-                "version": payment.version,
-            }
-            await self._connection.execute(insert(payments).values(values | _to_row(payment)))
-            await self._post(payment, payment.pull_postings())
-        for payment, changes, _ in self._identity_map.changed():
-            await self._write_changes(
-                payments, payment, changes | {"updated_at": func.platform_now()}
-            )
-            await self._post(payment, payment.pull_postings())
-        return self._identity_map.settle()
-
-    async def _select(self, where: Any) -> list[Payment]:
-        query = (
-            select(payments)
-            .where(payments.c.tenant_id == self._tenant_id, where)
-            .order_by(payments.c.id)
-        )
-        found = (await self._connection.execute(query)).mappings()
-        return [self._identity_map.load(to_payment(row)) for row in found]
-
-    async def _post(self, payment: Payment, postings: Sequence[Posting]) -> None:
-        entries = [
-            {
-                "tenant_id": self._tenant_id,
-                "id": new_id(),
-                "posting_id": posting_id,
-                "payment_id": payment.id,
-                "account": account.value,
-                "amount": amount,
-                "currency": posting.amount.currency,
-                "order_id": {
-                    LedgerAccount.ALLOCATED: posting.order_id,
-                    LedgerAccount.BORNE: posting.fee_order_id,
-                }.get(account),
-                "actor": posting.actor,
-                "method": payment.method,
-                "refund_method": posting.refund_method,
-                "refund_account": posting.refund_account,
-                "refund_id": posting.refund_id,
-            }
-            for posting_id, posting in ((new_id(), posting) for posting in postings)
-            for account, amount in (
-                (posting.debit, posting.amount.amount),
-                (posting.credit, -posting.amount.amount),
-            )
-        ]
-        if entries:
-            await self._connection.execute(insert(ledger_entries), entries)
 
 
 def concerns_order(tenant_id: TenantId, order_id: OrderId) -> ColumnElement[bool]:
@@ -239,14 +125,10 @@ def _to_row(payment: Payment) -> Row:
         payment,
         payments,
         but=(*_WRITTEN_ONCE, "created_at", "updated_at"),
-        status=payment.status.value,
-        code_method=payment.code_method and payment.code_method.value,
         code=payment.code.value if payment.code else "",
         biller_code=payment.code.biller if payment.code else "",
-        transaction_ids=list(payment.transaction_ids),
         unconfirmed_id=payment.unconfirmed.provider_id if payment.unconfirmed else "",
         unconfirmed_at=payment.unconfirmed.at if payment.unconfirmed else None,
-        paid_ids=list(payment.paid_ids),
         **{name: _amounts_row(getattr(payment, name)) for name in _BY_ORDER},
         payouts=_PAYOUTS.dump_python(payment.payouts, mode="json"),
         paid_currency=balance.currency,
@@ -272,14 +154,104 @@ def to_payment(row: Mapping[Any, Any]) -> Payment:
         Payment,
         row,
         amount=Money(row["amount"], row["currency"]),
-        status=PaymentStatus(row["status"]),
-        code_method=PaymentMethod(row["code_method"]) if row["code_method"] else None,
         code=PaymentCode(row["code"], row["biller_code"]) if row["code"] else None,
-        transaction_ids=tuple(row["transaction_ids"]),
         unconfirmed=row["unconfirmed_at"]
         and ReportedSettlement(row["unconfirmed_id"], row["unconfirmed_at"]),
-        paid_ids=tuple(row["paid_ids"]),
         **{name: _to_amounts(row[name]) for name in _BY_ORDER},
         payouts=_PAYOUTS.validate_python(row["payouts"]),
         balance=from_row(Balance, row, currency=row["paid_currency"]),
     )
+
+
+class SqlPaymentRepository(OneRowRepository[Payment]):
+    """SQL repository for one tenant's payments, inside a transaction."""
+
+    _mapping = AggregateMapping(
+        table=payments, to_row=_to_row, from_row=to_payment, missing=PaymentNotFound
+    )
+
+    async def find_by_reference(
+        self, reference: str, account_id: PaymentAccountId | None = None
+    ) -> Payment | None:
+        where = (payments.c.reference == reference) & payments.c.account_id.is_not(None)
+        if account_id is not None:
+            where &= payments.c.account_id == account_id
+        return await self._first(where)
+
+    async def find_by_provider_id(self, provider_id: str) -> Payment | None:
+        return await self._first(payments.c.provider_id == provider_id)
+
+    async def of_order(self, order_id: OrderId) -> Sequence[Payment]:
+        return await self._all(payments.c.order_id == order_id)
+
+    async def receipts_of(self, order_id: OrderId) -> Sequence[Payment]:
+        return await self._all(concerns_order(self._tenant_id, order_id))
+
+    async def held_for(self, customer_id: CustomerId) -> Sequence[Payment]:
+        held = select_held(self._tenant_id, [customer_id]).with_only_columns(payments.c.id)
+        return await self._all(payments.c.id.in_(held))
+
+    async def orders_with_held(self, customer_id: CustomerId) -> Sequence[OrderId]:
+        held = select_held(self._tenant_id, [customer_id]).with_only_columns(payments.c.order_id)
+        return (await self._connection.scalars(held)).all()
+
+    async def covered_debts(self, customer_id: CustomerId) -> dict[OrderId, int]:
+        return await read_covered(self._connection, self._tenant_id, [customer_id])
+
+    async def find_unapplied(self, customer_id: CustomerId) -> Payment | None:
+        theirs = select(orders.c.id).filter_by(
+            tenant_id=self._tenant_id, customer_id=customer_id, is_test=False
+        )
+        return await self._first(payments.c.order_id.in_(theirs) & (payments.c.unapplied > 0))
+
+    async def flush(self) -> list[DomainEvent]:
+        for payment in self._identity_map.new():
+            values = {
+                "tenant_id": self._tenant_id,
+                "id": payment.id,
+                "order_id": payment.order_id,
+                "account_id": payment.account_id,
+                "is_production": payment.is_production,
+                "reference": payment.reference,
+                "amount": payment.amount.amount,
+                "currency": payment.amount.currency,
+                "created_at": payment.created_at,
+                "version": payment.version,
+            }
+            await self._connection.execute(insert(payments).values(values | _to_row(payment)))
+            await self._post(payment, payment.pull_postings())
+        for payment, changes, _ in self._identity_map.changed():
+            await self._write_changes(
+                payments, payment, changes | {"updated_at": func.platform_now()}
+            )
+            await self._post(payment, payment.pull_postings())
+        return self._identity_map.settle()
+
+    async def _post(self, payment: Payment, postings: Sequence[Posting]) -> None:
+        entries = [
+            {
+                "tenant_id": self._tenant_id,
+                "id": new_id(),
+                "posting_id": posting_id,
+                "payment_id": payment.id,
+                "account": account.value,
+                "amount": amount,
+                "currency": posting.amount.currency,
+                "order_id": {
+                    LedgerAccount.ALLOCATED: posting.order_id,
+                    LedgerAccount.BORNE: posting.fee_order_id,
+                }.get(account),
+                "actor": posting.actor,
+                "method": payment.method,
+                "refund_method": posting.refund_method,
+                "refund_account": posting.refund_account,
+                "refund_id": posting.refund_id,
+            }
+            for posting_id, posting in ((new_id(), posting) for posting in postings)
+            for account, amount in (
+                (posting.debit, posting.amount.amount),
+                (posting.credit, -posting.amount.amount),
+            )
+        ]
+        if entries:
+            await self._connection.execute(insert(ledger_entries), entries)

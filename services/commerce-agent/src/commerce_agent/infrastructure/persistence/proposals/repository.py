@@ -60,13 +60,33 @@ _RECORDED: Final = (
 )
 
 
+_CONTENTS: Final = {each.kind: each for each in get_args(ProposalContent)}
+
+
+def _to_row(proposal: Proposal) -> Row:
+    return to_row(
+        proposal,
+        proposals,
+        kind=proposal.content.kind.value,
+        content=to_stored(type(proposal.content), proposal.content),
+    )
+
+
+def to_proposal(row: RowMapping) -> Proposal:
+    return from_row(Proposal, row, content=from_stored(_CONTENTS[row["kind"]], row["content"]))
+
+
 class SqlProposalRepository(OneRowRepository[Proposal]):
     """SQL implementation of `ProposalRepository`."""
+
+    _mapping = AggregateMapping(
+        table=proposals, to_row=_to_row, from_row=to_proposal, missing=ProposalNotFound
+    )
 
     def __init__(
         self, connection: AsyncConnection, tenant_id: TenantId, visibility: VisibilityFilter
     ) -> None:
-        super().__init__(connection, tenant_id, _MAPPING)
+        super().__init__(connection, tenant_id)
         self._visibility = visibility
 
     async def find(self, wanted: ProposalId) -> Proposal | None:
@@ -209,32 +229,3 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
         return (
             select(orders).filter_by(tenant_id=self._tenant_id).where(orders.c.number.is_not(None))
         )
-
-
-_CONTENTS: Final = {each.kind: each for each in get_args(ProposalContent)}
-
-
-def _to_row(proposal: Proposal) -> Row:
-    return to_row(
-        proposal,
-        proposals,
-        kind=proposal.content.kind.value,
-        status=proposal.status.value,
-        content=to_stored(type(proposal.content), proposal.content),
-        quoted_ids=list(proposal.quoted_ids),
-    )
-
-
-def to_proposal(row: RowMapping) -> Proposal:
-    return from_row(
-        Proposal,
-        row,
-        status=ProposalStatus(row["status"]),
-        content=from_stored(_CONTENTS[row["kind"]], row["content"]),
-        quoted_ids=tuple(row["quoted_ids"]),
-    )
-
-
-_MAPPING = AggregateMapping(
-    table=proposals, to_row=_to_row, from_row=to_proposal, missing=ProposalNotFound
-)

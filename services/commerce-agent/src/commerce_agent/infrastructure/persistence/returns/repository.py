@@ -13,7 +13,6 @@ from commerce_agent.domain.entities.order_return import (
     ReturnAmounts,
     ReturnLine,
     ReturnNotFound,
-    ReturnStatus,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnId
 from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap, Row
@@ -78,9 +77,7 @@ def _to_row(order_return: Return) -> Row:
     return to_row(
         order_return,
         returns,
-        status=order_return.status.value,
         lines=order_return.lines,
-        photo_ids=list(order_return.photo_ids),
         amounts=order_return.amounts,
         terms=to_stored(ExchangeTerms | None, order_return.terms),
     )
@@ -90,9 +87,7 @@ def to_return(row: Mapping[Any, Any]) -> Return:
     return from_row(
         Return,
         row,
-        status=ReturnStatus(row["status"]),
         lines=from_stored(tuple[ReturnLine, ...], row["lines"]),
-        photo_ids=tuple(row["photo_ids"]),
         amounts=row["amounts"] and ReturnAmounts(**row["amounts"]),
         terms=from_stored(ExchangeTerms | None, row["terms"]),
     )

@@ -16,7 +16,6 @@ from sqlalchemy import (
     text,
 )
 from sqlalchemy.dialects.postgresql import ARRAY
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.member import (
     ONLINE_WINDOW,
@@ -38,7 +37,6 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
 )
-from shared.kernel.ids import TenantId
 from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import (
     belongs_to,
@@ -97,9 +95,35 @@ _NEXT_ROUND_ROBIN = text(
 ).bindparams(others=[each.value for each in PRESETS_WITHOUT_CHATS])
 
 
+def _to_row(member: Member) -> Row:
+    return to_row(member, memberships, but=("language", "seen_at", "given_at", "created_at"))
+
+
+def to_member(row: RowMapping) -> Member:
+    return from_row(Member, row, **access_fields(row))
+
+
+def access_fields(row: RowMapping) -> dict[str, Any]:
+    """Convert the columns of a membership that decide its access."""
+    return {
+        "role": Role(row["role"]),
+        "sees": Visibility(row["sees"]),
+        "preset": row["preset"] and MemberPreset(row["preset"]),
+        "rights": tuple(each for each in Right if each in row["rights"]),
+    }
+
+
 class SqlMemberRepository(OneRowRepository[Member]):
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id, _MEMBERS)
+    _mapping = AggregateMapping(
+        table=memberships,
+        to_row=_to_row,
+        from_row=to_member,
+        missing=MemberNotFound,
+        refusals={
+            "pk_memberships": AlreadyMember,
+            "uq_memberships_tenant_id_email": AlreadyMember,
+        },
+    )
 
     async def get_assignable(self, user_id: UserId) -> Member:
         member = await self.get(user_id)
@@ -124,41 +148,3 @@ class SqlMemberRepository(OneRowRepository[Member]):
         params = {"tenant": self._tenant_id, "team": team, "online": ONLINE_WINDOW}
         row = (await self._connection.execute(_NEXT_ROUND_ROBIN, params)).mappings().one_or_none()
         return None if row is None else self._identity_map.load(to_member(row))
-
-
-def _to_row(member: Member) -> Row:
-    return to_row(
-        member,
-        memberships,
-        but=("language", "seen_at", "given_at", "created_at"),
-        role=member.role.value,
-        sees=member.sees.value,
-        preset=member.preset and member.preset.value,
-        rights=[each.value for each in member.rights],
-    )
-
-
-def to_member(row: RowMapping) -> Member:
-    return from_row(Member, row, **access_fields(row))
-
-
-def access_fields(row: RowMapping) -> dict[str, Any]:
-    """Convert the columns of a membership that decide its access."""
-    return {
-        "role": Role(row["role"]),
-        "sees": Visibility(row["sees"]),
-        "preset": row["preset"] and MemberPreset(row["preset"]),
-        "rights": tuple(each for each in Right if each in row["rights"]),
-    }
-
-
-_MEMBERS = AggregateMapping(
-    table=memberships,
-    to_row=_to_row,
-    from_row=to_member,
-    missing=MemberNotFound,
-    refusals={
-        "pk_memberships": AlreadyMember,
-        "uq_memberships_tenant_id_email": AlreadyMember,
-    },
-)

@@ -14,7 +14,6 @@ from commerce_agent.domain.entities.tenant import (
     SlugTaken,
     Tenant,
     TenantNotFound,
-    TenantStatus,
 )
 from commerce_agent.domain.value_objects.customers.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Location
@@ -22,7 +21,6 @@ from commerce_agent.domain.value_objects.orders.selling import SellingRules
 from commerce_agent.domain.value_objects.orders.shipping_rule import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.pricing import Percent, TaxRule
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
-from commerce_agent.domain.value_objects.tenants.locale import Language
 from commerce_agent.domain.value_objects.tenants.restore_review import RestoreReview
 from commerce_agent.domain.value_objects.tenants.role import Right
 from commerce_agent.domain.value_objects.tenants.storefront import StorefrontSettings
@@ -50,7 +48,7 @@ from shared.kernel.demo import DEMO_SLUGS, SELF_TEST_SHOP
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole
-from shared.persistence.mapping import from_row, from_stored, to_stored
+from shared.persistence.mapping import from_row, from_stored, to_row, to_stored
 from shared.persistence.tables import off_server_backup, saved_recovery_keys, tenants
 from shared.persistence.unit_of_work import Transaction
 
@@ -125,38 +123,33 @@ async def insert_tenant(tx: Transaction, tenant: Tenant) -> None:
 
 
 def _to_row(tenant: Tenant) -> Row:
-    return {
-        "slug": tenant.slug,
-        "name": tenant.name,
-        "status": tenant.status.value,
-        "currency": tenant.currency,
-        "timezone": tenant.timezone,
-        "language": tenant.language.value,
-        "profile": tenant.profile,
-        "llm_config_name": tenant.llm_config_name,
-        "checking_model": tenant.checking_model,
-        "checking_off": tenant.checking_off,
-        "selling": _selling_row(tenant.selling),
-        "tax": _tax_row(tenant.tax),
-        "payment_settings": payment_settings_row(tenant.payment_settings),
-        "service": service_row(tenant.service),
-        "delivery": delivery_rules_row(tenant.delivery),
-        "agent_rights": sorted(right.value for right in tenant.agent_rights),
-        "follow_up_rules": follow_up_rules_row(tenant.follow_ups),
-        "storefront_enabled": tenant.storefront_enabled,
-        "storefront": to_stored(StorefrontSettings, tenant.storefront),
-        "return_policy": tenant.return_policy,
-        "cost_rates": dict(tenant.cost_rates),
-        "earlier_cost_rates": dict(tenant.earlier_cost_rates),
-        "custom_tools": custom_tools_row(tenant.custom_tools),
-        "wrapped_key": tenant.wrapped_key,
-        "ai_paused_at": tenant.ai_paused_at,
-        "forgets_quiet_chats": tenant.forgets_quiet_chats,
-        "proposals_off": tenant.proposals_off,
-        "ai_paused_by": tenant.ai_paused_by,
-        "restore_reviewed_at": tenant.restore and tenant.restore.reviewed_at,
-        "restore_reviewed_by": tenant.restore and tenant.restore.reviewed_by,
-    }
+    return to_row(
+        tenant,
+        tenants,
+        but=(
+            "created_at",
+            "deleting_since",
+            "two_factor_required",
+            "books_since",
+            "net_sales_since",
+            "restore_missing_since",
+            "restored_at",
+        ),
+        profile=tenant.profile,
+        selling=_selling_row(tenant.selling),
+        tax=_tax_row(tenant.tax),
+        payment_settings=payment_settings_row(tenant.payment_settings),
+        service=service_row(tenant.service),
+        delivery=delivery_rules_row(tenant.delivery),
+        follow_up_rules=follow_up_rules_row(tenant.follow_ups),
+        storefront=to_stored(StorefrontSettings, tenant.storefront),
+        return_policy=tenant.return_policy,
+        cost_rates=dict(tenant.cost_rates),
+        earlier_cost_rates=dict(tenant.earlier_cost_rates),
+        custom_tools=custom_tools_row(tenant.custom_tools),
+        restore_reviewed_at=tenant.restore and tenant.restore.reviewed_at,
+        restore_reviewed_by=tenant.restore and tenant.restore.reviewed_by,
+    )
 
 
 def _selling_row(rules: SellingRules) -> Row:
@@ -252,10 +245,7 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
     return from_row(
         Tenant,
         row,
-        wrapped_key=bytes(row["wrapped_key"]),
-        status=TenantStatus(row["status"]),
         is_being_deleted=row.get("deleting_since") is not None,
-        language=Language(row["language"]),
         profile=from_stored(ShopProfile, row["profile"]),
         selling=to_selling(row["selling"]),
         tax=_to_tax(row["tax"]),

@@ -1,7 +1,6 @@
 """SQL repositories for ticket boards and templates."""
 
 from sqlalchemy import RowMapping, text
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.ticket_board import (
     BoardInUse,
@@ -16,14 +15,12 @@ from commerce_agent.domain.entities.ticket_template import (
     TicketTemplateNameTaken,
     TicketTemplateNotFound,
 )
-from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
 )
 from commerce_agent.infrastructure.persistence.tickets.tables import ticket_boards, ticket_templates
-from shared.kernel.ids import TenantId
 from shared.persistence.database import database_now
 from shared.persistence.mapping import from_row, from_stored, to_row
 
@@ -33,9 +30,41 @@ _LOCK_COUNTER = text(
 )
 
 
+def _board_row(board: TicketBoard) -> Row:
+    return to_row(board, ticket_boards, columns=board.columns)
+
+
+def to_board(row: RowMapping) -> TicketBoard:
+    return from_row(TicketBoard, row, columns=from_stored(tuple[Column, ...], row["columns"]))
+
+
+def _template_row(template: TicketTemplate) -> Row:
+    content = template.content
+    return to_row(
+        content, ticket_templates, checklist=list(content.checklist), created_at=template.created_at
+    )
+
+
+def to_template(row: RowMapping) -> TicketTemplate:
+    return from_row(
+        TicketTemplate,
+        row,
+        content=from_row(TemplateDraft, row),
+    )
+
+
 class SqlTicketBoardRepository(OneRowRepository[TicketBoard]):
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id, _BOARDS)
+    _mapping = AggregateMapping(
+        table=ticket_boards,
+        to_row=_board_row,
+        from_row=to_board,
+        missing=BoardNotFound,
+        refusals={
+            "uq_ticket_boards_tenant_id_name": BoardNameTaken,
+            "fk_tickets_tenant_id_board_id_ticket_boards": BoardInUse,
+            "fk_ticket_templates_tenant_id_board_id_ticket_boards": BoardInUse,
+        },
+    )
 
     async def default(self) -> TicketBoard:
         found = self._new_default() or await self._first(ticket_boards.c.is_default)
@@ -58,59 +87,10 @@ class SqlTicketBoardRepository(OneRowRepository[TicketBoard]):
 
 
 class SqlTicketTemplateRepository(OneRowRepository[TicketTemplate]):
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        super().__init__(connection, tenant_id, _TEMPLATES)
-
-
-def _board_row(board: TicketBoard) -> Row:
-    return to_row(board, ticket_boards, columns=board.columns)
-
-
-def to_board(row: RowMapping) -> TicketBoard:
-    return from_row(TicketBoard, row, columns=from_stored(tuple[Column, ...], row["columns"]))
-
-
-def _template_row(template: TicketTemplate) -> Row:
-    content = template.content
-    return {
-        "name": content.name,
-        "subject": content.subject,
-        "description": content.description,
-        "priority": content.priority.value,
-        "board_id": content.board_id,
-        "checklist": list(content.checklist),
-        "created_at": template.created_at,
-    }
-
-
-def to_template(row: RowMapping) -> TicketTemplate:
-    return from_row(
-        TicketTemplate,
-        row,
-        content=from_row(
-            TemplateDraft,
-            row,
-            priority=TicketPriority(row["priority"]),
-            checklist=tuple(row["checklist"]),
-        ),
+    _mapping = AggregateMapping(
+        table=ticket_templates,
+        to_row=_template_row,
+        from_row=to_template,
+        missing=TicketTemplateNotFound,
+        refusals={"uq_ticket_templates_tenant_id_name": TicketTemplateNameTaken},
     )
-
-
-_BOARDS = AggregateMapping(
-    table=ticket_boards,
-    to_row=_board_row,
-    from_row=to_board,
-    missing=BoardNotFound,
-    refusals={
-        "uq_ticket_boards_tenant_id_name": BoardNameTaken,
-        "fk_tickets_tenant_id_board_id_ticket_boards": BoardInUse,
-        "fk_ticket_templates_tenant_id_board_id_ticket_boards": BoardInUse,
-    },
-)
-_TEMPLATES = AggregateMapping(
-    table=ticket_templates,
-    to_row=_template_row,
-    from_row=to_template,
-    missing=TicketTemplateNotFound,
-    refusals={"uq_ticket_templates_tenant_id_name": TicketTemplateNameTaken},
-)

@@ -19,7 +19,7 @@ from commerce_agent.domain.events.ticket_events import TicketEvent
 from commerce_agent.domain.repositories.ticket_repository import MAX_TICKETS_IN_CHAT
 from commerce_agent.domain.services.sla import SlaClock
 from commerce_agent.domain.value_objects.ids import BoardId, CustomerId, OrderId, TicketId, UserId
-from commerce_agent.domain.value_objects.ticket_status import UNSOLVED, TicketPriority, TicketStatus
+from commerce_agent.domain.value_objects.ticket_status import UNSOLVED, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
@@ -268,9 +268,6 @@ def _to_row(ticket: Ticket) -> Row:
         tickets,
         but=("number", "opened_by", "source_key", "created_at", "updated_at", "rank"),
         system_text=ticket.system_text and asdict(ticket.system_text),
-        status=ticket.status.value,
-        priority=ticket.priority.value,
-        watchers=list(ticket.watchers),
         checklist=[{"text": item.text, "done": item.done} for item in ticket.checklist],
         **asdict(ticket.links),
         **{
@@ -286,10 +283,7 @@ def to_ticket(row: RowMapping) -> Ticket:
     return from_row(
         Ticket,
         row,
-        status=TicketStatus(row["status"]),
-        priority=TicketPriority(row["priority"]),
         links=from_row(TicketLinks, row),
-        watchers=tuple(row["watchers"]),
         checklist=tuple(ChecklistItem(item["text"], item["done"]) for item in row["checklist"]),
         system_text=row["system_text"] and SystemText(**row["system_text"]),
         first_reply=clocks["first_reply"],
