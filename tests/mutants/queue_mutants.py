@@ -131,8 +131,8 @@ QUEUE = (
     Mutant(
         name="dead-turn-forgotten",
         breaks="a dead-lettered turn does not hand the conversation over",
-        file="services/commerce-agent/src/commerce_agent/interface/handlers/routes.py",
-        old="_route(turns, join, deadline=",
+        file="services/commerce-agent/src/commerce_agent/wiring/routes.py",
+        old="_route(turns, deadline=",
         new="Route(handle=turns.handle, deadline=",
         tests=(f"{RULES}::test_dead_a_turn_that_is_given_up_hands_the_conversation_over",),
         says='assert (await platform.conversation())["owner"] == "person"',

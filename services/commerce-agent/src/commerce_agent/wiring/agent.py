@@ -3,7 +3,6 @@
 import random
 from collections.abc import Callable, Mapping
 from functools import partial
-from typing import TYPE_CHECKING
 
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
@@ -51,9 +50,6 @@ from shared.config.settings import PlatformSettings
 from shared.kernel.clock import utc_now
 from shared.media.folder import MediaStore
 from shared.persistence.database import Database
-
-if TYPE_CHECKING:
-    pass
 
 
 def shop_agent(

@@ -2,7 +2,6 @@
 
 import random
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from commerce_agent.application.ports.channels import (
     ChannelFiles,
@@ -26,9 +25,6 @@ from shared.health.service_calls import ServiceWatch
 from shared.media.folder import MediaStore
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing
-
-if TYPE_CHECKING:
-    pass
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

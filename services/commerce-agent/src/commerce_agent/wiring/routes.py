@@ -1,8 +1,10 @@
 """Builds the worker's services, and the routes that give each its tasks."""
 
+from datetime import timedelta
 from functools import partial
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
+from commerce_agent.application import tasks
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
 from commerce_agent.application.services.bank_feeds.polling import FeedPolling
 from commerce_agent.application.services.bank_feeds.webhook import FeedWebhook
@@ -14,6 +16,7 @@ from commerce_agent.application.services.conversations.earlier_messages import E
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
 from commerce_agent.application.services.delivery.settings import DeliverySettings
+from commerce_agent.application.services.follow_ups.dispatcher import FollowUpDispatcher
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
@@ -24,7 +27,9 @@ from commerce_agent.application.services.inbound.voice_notes import VoiceNoteTra
 from commerce_agent.application.services.knowledge.documents import DocumentImport
 from commerce_agent.application.services.knowledge.search import EmbeddingUpdate
 from commerce_agent.application.services.model_health.check import ModelCheck
+from commerce_agent.application.services.notifications.notification_check import NotificationCheck
 from commerce_agent.application.services.notifications.orders import OrderNotifier
+from commerce_agent.application.services.orders.deal_follow_up import DealFollowUp
 from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
 from commerce_agent.application.services.payments.delayed_instructions import DelayedInstructions
 from commerce_agent.application.services.payments.payment_service import PaymentService
@@ -39,18 +44,8 @@ from commerce_agent.application.services.tickets.ticket_service import TicketSer
 from commerce_agent.application.services.turns.turn_service import TurnService
 from commerce_agent.application.services.webhooks import CallbackService, CallLimiter
 from commerce_agent.application.services.whatsapp_templates import WhatsAppTemplateService
-from commerce_agent.application.tasks import (
-    EARLIER_TASK,
-    FEED_LINES_TASK,
-    FEED_POLL_TASK,
-    FORGET_TASK,
-    INDEX_IMAGES_TASK,
-    MODEL_CHECK_TASK,
-    NUMBER_CHECK_TASK,
-    SESSION_CHECK_TASK,
-    TEMPLATE_SYNC_TASK,
-)
 from commerce_agent.domain.services.turn_rules import BufferRule
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.ad_images import HttpAdImages
 from commerce_agent.infrastructure.alerts.sender import AlertSender
 from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
@@ -77,24 +72,22 @@ from commerce_agent.infrastructure.whatsapp_cloud import (
     GraphCloudNumbers,
     MetaTemplateCatalog,
 )
-from commerce_agent.interface.handlers.routes import (
-    bank_line_routes,
-    broadcast_routes,
-    list_reading_routes,
-    reading_routes,
-    shipment_routes,
-    spare_routes,
-    staff_routes,
-    task_routes,
-)
+from commerce_agent.interface.handlers.routes import NOTIFICATION_WRITERS, route_with_clean_up
 from commerce_agent.wiring.resources import Resources
+from shared.channels.notifications import NOTIFICATION_CHECK_TASK
+from shared.jobs import CALLBACK, DISPATCH_EVENTS
 from shared.messaging.port import Route
 
-if TYPE_CHECKING:
-    pass
+_TURN_MARGIN: Final = timedelta(seconds=90)
+"""Added to the turn's own deadline, which fires first, so the task's deadline only ends a hang."""
+_FILE_DEADLINE: Final = timedelta(minutes=2)
+"""Enough for three slow WAHA requests, or for one transcription."""
+_MANY_CALLS: Final = timedelta(hours=1)
+"""The deadline of a task that makes many model calls."""
+_READ_DEADLINE: Final = timedelta(minutes=20)
+"""Includes the wait for an extraction process. The download and the extraction have own limits."""
 
-
-_JOIN: Final = SqlUnitOfWork.joining
+_route: Final = partial(route_with_clean_up, SqlUnitOfWork.joining)
 
 
 def build_routes(
@@ -105,13 +98,15 @@ def build_routes(
 ) -> dict[str, Route]:
     """Build the route of every task kind."""
     return (
-        _main_routes(resources, messages, turns, repair)
+        _message_routes(resources, messages, turns, repair)
+        | _order_routes(resources)
+        | _webhook_routes(resources)
+        | _search_routes(resources)
         | _staff_routes(resources)
         | _model_routes(resources)
         | _chat_routes(resources)
         | _channel_routes(resources)
         | _bank_routes(resources)
-        | _shipment_routes(resources)
     )
 
 
@@ -131,50 +126,78 @@ def build_message_handler(resources: Resources) -> WAMessageHandler:
     )
 
 
-def _main_routes(
+def _message_routes(
     resources: Resources,
     messages: WAMessageHandler,
     turns: TurnService,
     repair: HistoryBackfillService,
 ) -> dict[str, Route]:
-    """Build the routes of messages, their files, orders, payments and knowledge."""
-    database = resources.database
+    """Build the routes that store messages and their files, and answer them."""
+    files = _downloader(resources)
+    deadline = resources.settings.conversation.turn_deadline_seconds + _TURN_MARGIN
+    return {
+        **dict.fromkeys(("inbox.waha", "inbox.whatsapp_cloud"), _route(messages)),
+        tasks.MEDIA_TASK: _route(files, deadline=_FILE_DEADLINE),
+        tasks.REMOVAL_TASK: Route(handle=files.remove),
+        tasks.TRANSCRIPTION_TASK: _route(_voice_notes(resources), deadline=_FILE_DEADLINE),
+        tasks.TURN_TASK: _route(turns, deadline=deadline),
+        tasks.UNCACHE_TASK: Route(handle=turns.uncache),
+        tasks.REPAIR_TASK: Route(handle=repair.handle, is_background=True),
+    }
+
+
+def _order_routes(resources: Resources) -> dict[str, Route]:
+    """Build the routes of orders, with their payments, shipments and notifications."""
     uow = resources.uow
     announcements = resources.announcements
-    rng = resources.rng
-    allow_hosts = resources.settings.security.outbound_allow_hosts
-
-    matcher = OrbImageMatcher(database, resources.media)
     checks = PaymentStatusSync(uow, resources.gateways, StoredQrImages(resources.media))
-    payments = PaymentService(uow, resources.gateways, checks, rng)
-    deliveries = SqlDeliveryRepository(database, resources.keys)
-    vectors = SqlVectorStore(database)
+    payments = PaymentService(uow, resources.gateways, checks, resources.rng)
+    webhooks = PaymentWebhookHandler(uow, resources.gateways)
+    delivery = DeliverySettings(uow, resources.keys, resources.couriers, resources.watch)
+    notifier = OrderNotifier(uow, announcements, SqlRestoreGap(resources.database))
+    return {
+        tasks.EXPIRE_TASK: _route(ReservationExpiry(uow, checks)),
+        tasks.CHECK_TASK: _route(checks),
+        tasks.RECONCILE_TASK: Route(handle=ReconciliationService(uow, checks).handle),
+        **{f"inbox.{provider}": _route(webhooks) for provider in PaymentProvider},
+        tasks.INSTRUCTIONS_TASK: _route(DelayedInstructions(uow, payments, announcements)),
+        tasks.SHIPMENT_TASK: _route(ShipmentSync(uow, delivery)),
+        tasks.NOTIFICATION_TASK: Route(handle=notifier.handle),
+        NOTIFICATION_CHECK_TASK: _route(
+            NotificationCheck(uow, announcements, NOTIFICATION_WRITERS)
+        ),
+        tasks.FOLLOW_UP_TASK: Route(handle=OrderFollowUp(uow, announcements).handle),
+        tasks.DEAL_TASK: _route(DealFollowUp(uow, announcements)),
+        tasks.DUE_FOLLOW_UP_TASK: _route(FollowUpDispatcher(uow, announcements)),
+    }
 
-    routes = task_routes(
-        messages=messages,
-        files=_downloader(resources),
-        matching=ImageMatching(uow, matcher, resources.media),
-        voice=_voice_notes(resources),
-        turns=turns,
-        turn_deadline=resources.settings.conversation.turn_deadline_seconds,
-        repair=repair,
-        callbacks=CallbackService(deliveries, resources.sender, CallLimiter(rng), rng),
-        news=SqlEventFanOut(database),
-        holds=ReservationExpiry(uow, checks),
-        payments=checks,
-        instructions=DelayedInstructions(uow, payments, announcements),
-        payment_news=PaymentWebhookHandler(uow, resources.gateways),
-        reconciliation=ReconciliationService(uow, checks),
-        tickets=TicketService(uow),
-        inbox=InboxService(uow, announcements),
-        notifier=OrderNotifier(uow, announcements, SqlRestoreGap(database)),
-        follow_up=OrderFollowUp(uow, announcements),
-        join=_JOIN,
-        documents=DocumentImport(uow, IsolatedDocumentReader(allow_hosts)),
-        embeddings=EmbeddingUpdate(uow, vectors, resources.embedder, resources.watch),
-    )
-    routes[INDEX_IMAGES_TASK] = Route(handle=matcher.handle, is_background=True, max_at_once=8)
-    return routes
+
+def _webhook_routes(resources: Resources) -> dict[str, Route]:
+    rng = resources.rng
+    deliveries = SqlDeliveryRepository(resources.database, resources.keys)
+    callbacks = CallbackService(deliveries, resources.sender, CallLimiter(rng), rng)
+    return {
+        DISPATCH_EVENTS: Route(handle=SqlEventFanOut(resources.database).handle),
+        CALLBACK: Route(handle=callbacks.handle, give_up=callbacks.store.give_up),
+    }
+
+
+def _search_routes(resources: Resources) -> dict[str, Route]:
+    """Build the routes that index knowledge and product photos, and match customers' images."""
+    uow = resources.uow
+    reader = IsolatedDocumentReader(resources.settings.security.outbound_allow_hosts)
+    vectors = SqlVectorStore(resources.database)
+    embeddings = EmbeddingUpdate(uow, vectors, resources.embedder, resources.watch)
+    matcher = OrbImageMatcher(resources.database, resources.media)
+    matching = ImageMatching(uow, matcher, resources.media)
+    return {
+        tasks.READ_TASK: _route(
+            DocumentImport(uow, reader), deadline=_READ_DEADLINE, is_background=True, max_at_once=16
+        ),
+        tasks.EMBED_TASK: Route(handle=embeddings.handle),
+        tasks.MATCH_TASK: _route(matching, is_background=True, max_at_once=16),
+        tasks.INDEX_IMAGES_TASK: Route(handle=matcher.handle, is_background=True, max_at_once=8),
+    }
 
 
 def _downloader(resources: Resources) -> AttachmentDownloader:
@@ -210,11 +233,13 @@ def _staff_routes(resources: Resources) -> dict[str, Route]:
     database = resources.database
     settings = resources.settings
     alerts = AlertSender(database, resources.keys, resources.sender, settings.http.base_url)
-    return staff_routes(
-        dispatch=SqlAlertDispatcher(database).handle,
-        alert=alerts.handle,
-        email=SmtpMailer(database, resources.keys, settings.email).handle,
-    )
+    return {
+        tasks.DISPATCH_ALERTS_TASK: Route(handle=SqlAlertDispatcher(database).handle),
+        tasks.SEND_ALERT_TASK: Route(handle=alerts.handle),
+        tasks.EMAIL_TASK: Route(handle=SmtpMailer(database, resources.keys, settings.email).handle),
+        tasks.TICKET_TASK: Route(handle=TicketService(resources.uow).handle),
+        tasks.CLOCK_TASK: Route(handle=InboxService(resources.uow, resources.announcements).handle),
+    }
 
 
 def _model_routes(resources: Resources) -> dict[str, Route]:
@@ -230,12 +255,19 @@ def _model_routes(resources: Resources) -> dict[str, Route]:
     )
     lost_sales = LostSaleReview(resources.database, models.lost_reasons)
     check = ModelCheck(resources.uow, resources.announcements, models.shop_models)
-    return {
-        **reading_routes(readings, _JOIN),
-        **list_reading_routes(models.list_reading, _JOIN),
-        **spare_routes(lost_sales, models.ai_tests, _JOIN),
-        MODEL_CHECK_TASK: Route(handle=check.handle, is_background=True),
+    deadline = readings.deadline + _TURN_MARGIN
+    background = partial(_route, is_background=True)
+    # No customer waits for a review, a price list or a test, so they get few of the slots.
+    routes = {
+        tasks.READING_TASK: background(readings, deadline=deadline, max_at_once=256),
+        tasks.REVIEW_TASK: background(lost_sales, max_at_once=4),
+        tasks.MODEL_CHECK_TASK: Route(handle=check.handle, is_background=True),
     }
+    if lists := models.list_reading:
+        routes[tasks.LIST_READING_TASK] = background(lists, deadline=_MANY_CALLS, max_at_once=4)
+    if tests := models.ai_tests:
+        routes[tasks.AI_TESTS_TASK] = background(tests, deadline=_MANY_CALLS, max_at_once=2)
+    return routes
 
 
 def _chat_routes(resources: Resources) -> dict[str, Route]:
@@ -243,9 +275,9 @@ def _chat_routes(resources: Resources) -> dict[str, Route]:
     eraser = QuietChatEraser(resources.database, resources.announcements)
     earlier = EarlierMessageLoader(resources.uow, resources.servers, resources.announcements)
     return {
-        **broadcast_routes(BroadcastRunner(resources.uow, resources.rng), _JOIN),
-        FORGET_TASK: Route(handle=eraser.handle, is_background=True, max_at_once=1),
-        EARLIER_TASK: Route(handle=earlier.handle, is_background=True),
+        tasks.BROADCAST_TASK: _route(BroadcastRunner(resources.uow, resources.rng)),
+        tasks.FORGET_TASK: Route(handle=eraser.handle, is_background=True, max_at_once=1),
+        tasks.EARLIER_TASK: Route(handle=earlier.handle, is_background=True),
     }
 
 
@@ -259,9 +291,9 @@ def _channel_routes(resources: Resources) -> dict[str, Route]:
     numbers = NumberMonitor(resources.uow, GraphCloudNumbers(graph))
     sessions = SessionMonitor(resources.uow, resources.servers)
     return {
-        TEMPLATE_SYNC_TASK: Route(handle=templates.handle),
-        NUMBER_CHECK_TASK: Route(handle=numbers.handle),
-        SESSION_CHECK_TASK: Route(handle=sessions.handle, is_background=True),
+        tasks.TEMPLATE_SYNC_TASK: Route(handle=templates.handle),
+        tasks.NUMBER_CHECK_TASK: Route(handle=numbers.handle),
+        tasks.SESSION_CHECK_TASK: Route(handle=sessions.handle, is_background=True),
     }
 
 
@@ -274,12 +306,7 @@ def _bank_routes(resources: Resources) -> dict[str, Route]:
     polling = FeedPolling(resources.uow, resources.keys, moota, lines)
     webhook = FeedWebhook(resources.uow, resources.keys, moota, lines)
     return {
-        **bank_line_routes(lines),
-        FEED_POLL_TASK: Route(handle=polling.handle, is_background=True),
-        FEED_LINES_TASK: Route(handle=webhook.handle),
+        tasks.BANK_MATCH_TASK: Route(handle=lines.handle),
+        tasks.FEED_POLL_TASK: Route(handle=polling.handle, is_background=True),
+        tasks.FEED_LINES_TASK: Route(handle=webhook.handle),
     }
-
-
-def _shipment_routes(resources: Resources) -> dict[str, Route]:
-    settings = DeliverySettings(resources.uow, resources.keys, resources.couriers, resources.watch)
-    return shipment_routes(ShipmentSync(resources.uow, settings), _JOIN)
