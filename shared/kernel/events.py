@@ -69,6 +69,13 @@ class Aggregate(_Entity):
     def _record(self, event: DomainEvent) -> None:
         self._events.append(event)
 
+    def _assign(self, **values: object) -> tuple[str, ...]:
+        """Set these fields, and return the names of those that had another value."""
+        changed = tuple(name for name, value in values.items() if value != getattr(self, name))
+        for name in changed:
+            setattr(self, name, values[name])
+        return changed
+
     def pull_events(self) -> list[DomainEvent]:
         """Return and clear the recorded events."""
         events = self._events

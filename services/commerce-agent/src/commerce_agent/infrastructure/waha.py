@@ -6,7 +6,7 @@ They never send.
 import base64
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
-from dataclasses import dataclass
+from dataclasses import KW_ONLY, dataclass
 from datetime import datetime, timedelta
 from typing import Any, Final
 
@@ -44,72 +44,66 @@ from shared.waha.unlink import unlink_and_delete
 _API_KEY_HEADER: Final = "X-Api-Key"
 
 
+@dataclass(eq=False, repr=False)
 class WahaChannelServer:
     """Implements `ChannelServer`."""
 
-    def __init__(
-        self,
-        client: WahaClient,
-        tenant_id: TenantId | None = None,
-        *,
-        has_mode: bool = False,
-        is_platform_server: bool = False,
-    ) -> None:
-        self._has_mode = has_mode
-        self._client = client
-        self._tenant_id = tenant_id
-        self.is_platform_server = is_platform_server
+    client: WahaClient
+    tenant_id: TenantId | None = None
+    _: KW_ONLY
+    has_mode: bool = False
+    is_platform_server: bool = False
 
     async def state(self) -> SessionState:
-        state = await self._client.status()
+        state = await self.client.status()
         return SessionState(
             status=state.status,
             phone=state.phone,
             needs_configuration=self._completed_config(state) is not None,
-            serves_others=bool(self._tenant_id and serves_others(state.config, self._tenant_id)),
+            serves_others=bool(self.tenant_id and serves_others(state.config, self.tenant_id)),
             lid=state.lid,
         )
 
     async def is_too_old(self) -> bool:
-        return (await self._client.version()).is_too_old
+        return (await self.client.version()).is_too_old
 
     async def restart(self) -> None:
-        state = await self._client.status()
+        state = await self.client.status()
         config = self._completed_config(state)
         if state.working and config is not None:
-            await self._client.replace_config(config)  # WAHA then restarts the session
+            await self.client.replace_config(config)  # WAHA then restarts the session
         else:
-            await self._client.restart()
+            await self.client.restart()
 
     async def configure(self) -> None:
-        if config := self._completed_config(await self._client.status()):
-            await self._client.replace_config(config)
+        if config := self._completed_config(await self.client.status()):
+            await self.client.replace_config(config)
 
     async def start(self) -> None:
-        await self._client.start()
+        await self.client.start()
 
     async def stop(self) -> None:
-        await self._client.stop()
+        await self.client.stop()
 
     async def unlink(self) -> None:
-        assert self._tenant_id is not None
-        await unlink_and_delete(self._client, self._tenant_id)
+        assert self.tenant_id is not None
+        await unlink_and_delete(self.client, self.tenant_id)
 
     def _completed_config(self, state: WahaSessionState) -> dict[str, Any] | None:
-        if self._tenant_id is None:
+        if self.tenant_id is None:
             return None
-        for_mode = config_for_mode(state.config, engine=state.engine) if self._has_mode else None
+        for_mode = config_for_mode(state.config, engine=state.engine) if self.has_mode else None
         with_events = config_with_needed_events(
-            for_mode or state.config, engine=state.engine, tenant_id=self._tenant_id
+            for_mode or state.config, engine=state.engine, tenant_id=self.tenant_id
         )
         return with_events or for_mode
 
     async def set_presence(self, *, is_online: bool) -> None:
-        await self._client.set_presence(is_online=is_online)
+        await self.client.set_presence(is_online=is_online)
 
     async def address_of_lid(self, lid: str) -> str | None:
         try:
-            return await self._client.phone_of_lid(lid)
+            return await self.client.phone_of_lid(lid)
         except WahaRefused as error:
             # The session is down. "Unknown" would let a private contact's message be stored.
             if error.data.get("status") == 422 and not isinstance(error, WahaTooOld):
@@ -120,7 +114,7 @@ class WahaChannelServer:
         if phone_of(address) is None:
             return await self.address_of_lid(address)
         try:
-            return await self._client.lid_of_phone(address)
+            return await self.client.lid_of_phone(address)
         except WahaRefused:
             return None
 
@@ -128,23 +122,23 @@ class WahaChannelServer:
         self, chat: str, since: datetime, until: datetime
     ) -> Sequence[MessageEvent]:
         try:
-            payloads = await self._client.history(chat, since, until=until)
+            payloads = await self.client.history(chat, since, until=until)
         except WahaRefused as error:
             raise NoHistory from error
         with_id = (each for each in payloads if native_of(each.get("id")))
-        events = (parse_message(each, session=self._client.session) for each in with_id)
+        events = (parse_message(each, session=self.client.session) for each in with_id)
         messages = (each for each in events if isinstance(each, MessageEvent))
         return [each for each in messages if each.text or each.content_type != "unknown"]
 
     async def chats_since(self, since: datetime) -> Sequence[str]:
         try:
-            return await self._client.chats(since)
+            return await self.client.chats(since)
         except WahaRefused as error:
             raise NoHistory from error
 
     async def messages_since(self, chat: str, since: datetime) -> Sequence[dict[str, Any]]:
         try:
-            return await self._client.history(chat, since)
+            return await self.client.history(chat, since)
         except WahaRefused as error:
             raise NoHistory from error
 

@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import KW_ONLY, dataclass, replace
 from datetime import timedelta
 from functools import cached_property
 from http.cookiejar import CookieJar, DefaultCookiePolicy
@@ -22,25 +22,19 @@ TIMEOUT: Final = timedelta(seconds=15)
 """Covers the whole attempt, even if the receiver responds slowly."""
 
 
+@dataclass(eq=False, repr=False)
 class HttpCallbackSender:
     """HTTP implementation of `CallbackSender`. ``allow_hosts`` is OUTBOUND_ALLOW_HOSTS."""
 
-    def __init__(
-        self,
-        allow_hosts: Sequence[str],
-        *,
-        timeout: timedelta = TIMEOUT,
-        now: Clock = utc_now,
-        monotonic: Callable[[], float] = time.monotonic,
-    ) -> None:
-        self._allow_hosts = allow_hosts
-        self._timeout = timeout
-        self._now = now
-        self._monotonic = monotonic
+    allow_hosts: Sequence[str]
+    _: KW_ONLY
+    timeout: timedelta = TIMEOUT
+    now: Clock = utc_now
+    monotonic: Callable[[], float] = time.monotonic
 
     @cached_property
     def _client(self) -> httpx2.AsyncClient:
-        client = open_client(self._allow_hosts, timeout=self._timeout)
+        client = open_client(self.allow_hosts, timeout=self.timeout)
         # all tenants share this client, so it must not store cookies
         client.cookies = CookieJar(DefaultCookiePolicy(allowed_domains=()))
         return client
@@ -50,12 +44,12 @@ class HttpCallbackSender:
             await self._client.aclose()
 
     async def send(self, url: str, headers: Mapping[str, str], body: bytes) -> CallbackResult:
-        started = self._monotonic()
+        started = self.monotonic()
         outcome = await self._outcome(url, headers, body)
-        return replace(outcome, milliseconds=round((self._monotonic() - started) * 1000))
+        return replace(outcome, milliseconds=round((self.monotonic() - started) * 1000))
 
     async def _outcome(self, url: str, headers: Mapping[str, str], body: bytes) -> CallbackResult:
-        seconds = self._timeout.total_seconds()
+        seconds = self.timeout.total_seconds()
         try:
             async with asyncio.timeout(seconds):
                 status, retry_after = await self._post(url, headers, body)
@@ -71,7 +65,7 @@ class HttpCallbackSender:
             return CallbackResult(
                 status=status, error="The receiver answered 410 (Gone)", final=True
             )
-        wait = read_retry_after(retry_after, now=self._now(), max_wait=MAX_RETRY_DELAY)
+        wait = read_retry_after(retry_after, now=self.now(), max_wait=MAX_RETRY_DELAY)
         return CallbackResult(
             status=status, error=f"The receiver answered {status}", retry_after=wait
         )

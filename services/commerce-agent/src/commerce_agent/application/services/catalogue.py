@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from types import EllipsisType
-from typing import Literal
+from typing import Literal, Unpack
 
 from commerce_agent.application.services.variants import (
     VariantChange,
@@ -14,12 +14,12 @@ from commerce_agent.application.services.variants import (
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.catalogue.errors import BadProduct, SkuTaken
 from commerce_agent.domain.entities.catalogue.variant import Variant, VariantDraft
-from commerce_agent.domain.entities.product import Product, ProductDraft
+from commerce_agent.domain.entities.product import Product, ProductDraft, VariantTerms
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.catalogue.axes import Axis
 from commerce_agent.domain.value_objects.catalogue.options import OptionGroup
-from commerce_agent.domain.value_objects.catalogue.prices import QuantityPrice, SalePrice
-from commerce_agent.domain.value_objects.catalogue.stock import CountReason, StockCause, StockMode
+from commerce_agent.domain.value_objects.catalogue.prices import SalePrice
+from commerce_agent.domain.value_objects.catalogue.stock import CountReason, StockCause
 from commerce_agent.domain.value_objects.catalogue.units import BadUnit, Pack, Unit
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
@@ -220,24 +220,16 @@ class ProductService:
         product_id: ProductId,
         variant_id: VariantId,
         *,
-        name: str | None = None,
         price: Price | None = None,
         on_hand: Exact | None = None,
-        attributes: Mapping[str, str] | None = None,
         attribute_changes: Mapping[str, str | None] | None = None,
-        active: bool | None = None,
         expected_version: int | None = None,
-        weight_grams: int | None = None,
-        track_stock: bool | None = None,
-        stock_mode: StockMode | None = None,
         sold_out_today: bool | None = None,
-        quantity_prices: Sequence[QuantityPrice] | None = None,
-        low_stock_at: Exact | EllipsisType | None = ...,
-        cost: Price | EllipsisType | None = ...,
         sale: SalePrice | EllipsisType | None = ...,
         pack: Pack | EllipsisType | None = ...,
         stock_reason: CountReason = CountReason.CORRECTION,
         unit: Unit | None = None,
+        **terms: Unpack[VariantTerms],
     ) -> Product:
         """Update a variant atomically, as a `VariantChange` does.
 
@@ -255,24 +247,16 @@ class ProductService:
                 raise BadUnit("a variant's steps cannot change: set order_steps instead")
             if attribute_changes:
                 merged = {**variant.attributes, **attribute_changes}
-                attributes = {key: value for key, value in merged.items() if value is not None}
+                terms["attributes"] = {k: value for k, value in merged.items() if value is not None}
             change = VariantChange(
                 sku=variant.sku,
-                name=name,
                 price=price,
                 on_hand=on_hand,
-                attributes=attributes,
-                active=active,
-                weight_grams=weight_grams,
-                track_stock=track_stock,
-                stock_mode=stock_mode,
-                quantity_prices=quantity_prices,
-                low_stock_at=low_stock_at,
-                cost=cost,
                 pack=pack,
                 sale=sale,
                 unit_name=unit.name if unit else None,
                 order_steps=unit.order_steps if unit else None,
+                **terms,
             )
             await reject_ended_sales(uow, [sale])
             change.apply_to(product, variant, at=self.now())

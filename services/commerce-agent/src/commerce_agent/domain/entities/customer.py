@@ -289,16 +289,8 @@ class Customer(Aggregate):
             "language": language and Language.of(language),
             "note": None if note is None else _note(note, stored=self.note),
         }
-        changes = {
-            field: value or None
-            for field, value in wanted.items()
-            if value is not None and (value or None) != getattr(self, field)
-        }
-        for field, value in changes.items():
-            setattr(self, field, value)
-        if changes:
-            self._record(CustomerUpdated(**self._event_fields(at), fields=tuple(changes)))
-        return tuple(changes)
+        given = {name: value or None for name, value in wanted.items() if value is not None}
+        return self._change(at, **given)
 
     def become_real(self) -> None:
         """Stop being a test customer, because staff have entered a real number."""
@@ -327,9 +319,7 @@ class Customer(Aggregate):
 
     def follow_number(self, phone: Phone | None, *, at: datetime) -> None:
         """Take the number that WhatsApp reports for the customer, or ``None`` if it is hidden."""
-        if phone != self.phone:
-            self.phone = phone
-            self._record(CustomerUpdated(**self._event_fields(at), fields=("phone",)))
+        self._change(at, phone=phone)
 
     def opt_out(self, *, at: datetime) -> None:
         """Opt out of unsolicited messages, which also ends marketing consent. Idempotent."""
@@ -360,34 +350,29 @@ class Customer(Aggregate):
         if self.opted_out:
             raise RecipientOptedOut
         if self.marketing_consent is None:
-            self._set_marketing_consent(MarketingConsent(source, at), at)
+            self._change(at, marketing_consent=MarketingConsent(source, at))
 
     def withdraw_marketing_consent(self, *, at: datetime) -> None:
         """End marketing consent. Order notifications continue."""
         self.marketing_withdrawn_at = max(at, self.marketing_withdrawn_at or at)
-        if self.marketing_consent is not None:
-            self._set_marketing_consent(None, at)
+        self._change(at, marketing_consent=None)
 
     def discard_chat_consent(self, *, at: datetime) -> None:
         """End consent that was given in the chat, because another person may have written it."""
         if self.marketing_consent and self.marketing_consent.source is ConsentSource.CHAT:
-            self._set_marketing_consent(None, at)
+            self._change(at, marketing_consent=None)
 
     def refused_marketing_after(self, moment: datetime) -> bool:
         """Check whether a withdrawal overrides consent that was given at ``moment``."""
         return self.marketing_withdrawn_at is not None and self.marketing_withdrawn_at > moment
 
-    def _set_marketing_consent(self, consent: MarketingConsent | None, at: datetime) -> None:
-        self.marketing_consent = consent
-        self._record(CustomerUpdated(**self._event_fields(at), fields=("marketing_consent",)))
-
     def block(self, *, at: datetime) -> None:
         """Stop answering this customer. Idempotent."""
-        self._set_blocked(True, at)
+        self._change(at, blocked=True)
 
     def unblock(self, *, at: datetime) -> None:
         """Answer this customer again, starting with the next message. Idempotent."""
-        self._set_blocked(False, at)
+        self._change(at, blocked=False)
 
     def set_ai_mode(self, mode: AiMode | None, *, at: datetime) -> None:
         """Give the contact their own mode, or with ``None`` that of each number. Idempotent."""
@@ -459,10 +444,10 @@ class Customer(Aggregate):
         ]
         self.marketing_consent = valid[0] if valid else None
 
-    def _set_blocked(self, blocked: bool, at: datetime) -> None:
-        if self.blocked is not blocked:
-            self.blocked = blocked
-            self._record(CustomerUpdated(**self._event_fields(at), fields=("blocked",)))
+    def _change(self, at: datetime, **values: object) -> tuple[str, ...]:
+        if fields := self._assign(**values):
+            self._record(CustomerUpdated(**self._event_fields(at), fields=fields))
+        return fields
 
     def _event_fields(self, at: datetime) -> _EventFields:
         return {"tenant_id": self.tenant_id, "occurred_at": at, "customer_id": self.id}

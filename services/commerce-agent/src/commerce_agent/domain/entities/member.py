@@ -171,20 +171,13 @@ class Member(Aggregate):
             "sees": sees,
             "available": available,
             "active": active,
-            "preset": preset,
-            "rights": checked_rights(role or self.role, preset, rights),
         }
-        changes = {
-            key: value
-            for key, value in wanted.items()
-            if (value is not None or key == "preset") and value != getattr(self, key)
-        }
-        for key, value in changes.items():
-            setattr(self, key, value)
-        if changes:
+        given = {key: value for key, value in wanted.items() if value is not None}
+        rights = checked_rights(role or self.role, preset, rights)
+        if fields := self._assign(**given, preset=preset, rights=rights):
             self._record(
                 MemberChanged(
-                    tenant_id=self.tenant_id, occurred_at=at, user_id=self.id, fields=tuple(changes)
+                    tenant_id=self.tenant_id, occurred_at=at, user_id=self.id, fields=fields
                 )
             )
 

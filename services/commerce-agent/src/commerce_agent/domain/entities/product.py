@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from types import EllipsisType
-from typing import TypedDict
+from typing import Any, TypedDict, Unpack
 
 from commerce_agent.domain.entities.catalogue.errors import (
     BadPack,
@@ -77,6 +77,20 @@ class ProductDraft:
     axes: Sequence[Axis] = ()
     lead_days: int = 0
     min_quantity: int = 1
+
+
+class VariantTerms(TypedDict, total=False):
+    """``None`` leaves a field unchanged, but clears ``low_stock_at`` and ``cost``."""
+
+    name: str | None
+    attributes: Mapping[str, str] | None
+    active: bool | None
+    weight_grams: int | None
+    track_stock: bool | None
+    stock_mode: StockMode | None
+    quantity_prices: Sequence[QuantityPrice] | None
+    low_stock_at: Exact | EllipsisType | None
+    cost: Price | EllipsisType | None
 
 
 class Product(Aggregate):
@@ -371,48 +385,26 @@ class Product(Aggregate):
         variant_id: VariantId,
         *,
         at: datetime,
-        name: str | None = None,
-        attributes: Mapping[str, str] | None = None,
-        active: bool | None = None,
-        weight_grams: int | None = None,
-        track_stock: bool | None = None,
-        quantity_prices: Sequence[QuantityPrice] | None = None,
-        low_stock_at: Exact | EllipsisType | None = ...,
-        cost: Price | EllipsisType | None = ...,
         unit_name: str | None = None,
         order_steps: int | None = None,
-        stock_mode: StockMode | None = None,
+        **terms: Unpack[VariantTerms],
     ) -> None:
-        """Update the given fields of a variant.
-
-        ``None`` leaves a field unchanged, but clears ``low_stock_at`` and ``cost``.
-        """
+        """Update the given fields of a variant. Raises as `Variant.create` does."""
         before = self.variant(variant_id)
-        after = replace(
-            before,
-            name=before.name if name is None else name,
-            attributes=before.attributes if attributes is None else attributes,
-            active=before.active if active is None else active,
-            weight_grams=before.weight_grams if weight_grams is None else weight_grams,
-            track_stock=before.track_stock if track_stock is None else track_stock,
-            quantity_prices=before.quantity_prices
-            if quantity_prices is None
-            else tuple(quantity_prices),
-            low_stock_at=before.low_stock_at if low_stock_at is ... else low_stock_at,
-            cost=before.cost if cost is ... else cost,
-            unit=Unit(
-                before.unit.name if unit_name is None else unit_name,
-                before.unit.steps,
-                before.unit.order_steps if order_steps is None else order_steps,
-            ),
+        given: dict[str, Any] = {
+            name: value
+            for name, value in terms.items()
+            if value is not (... if name in ("low_stock_at", "cost") else None)
+        }
+        if mode := given.pop("stock_mode", None):
+            given["track_stock"] = mode is StockMode.COUNTED
+            given["not_counted"] = mode is StockMode.NOT_COUNTED
+        unit = Unit(
+            before.unit.name if unit_name is None else unit_name,
+            before.unit.steps,
+            before.unit.order_steps if order_steps is None else order_steps,
         )
-        if stock_mode is not None:
-            after = replace(
-                after,
-                track_stock=stock_mode is StockMode.COUNTED,
-                not_counted=stock_mode is StockMode.NOT_COUNTED,
-            )
-        self._update_variant(before, after.validated(), at)
+        self._update_variant(before, replace(before, unit=unit, **given).validated(), at)
 
     def _update_variant(self, before: Variant, after: Variant, at: datetime) -> None:
         if after.pack:
@@ -457,11 +449,8 @@ class Product(Aggregate):
         return fit_axes(axes, [each.attributes for each in self.variants], self.images)
 
     def _change(self, at: datetime, **values: object) -> None:
-        changes = {name: value for name, value in values.items() if value != getattr(self, name)}
-        for name, value in changes.items():
-            setattr(self, name, value)
-        if changes:
-            self._record(ProductUpdated(**self._event_fields(at), fields=tuple(changes)))
+        if fields := self._assign(**values):
+            self._record(ProductUpdated(**self._event_fields(at), fields=fields))
 
     def _event_fields(self, at: datetime) -> _EventFields:
         return {"tenant_id": self.tenant_id, "occurred_at": at, "product_id": self.id}

@@ -268,20 +268,19 @@ class Tenant(Aggregate):
 
         The currency cannot change, because prices and the ledger are stored in it.
         """
-        before = (self.name, self.timezone, self.language, self.profile, self.llm_config_name)
-        after = (
-            self.name if name is None else line(name, field="name"),
-            self.timezone if timezone is None else _timezone(timezone),
-            self.language if language is None else Language.of(language),
-            self.profile if profile is None else profile,
-            self.llm_config_name
+        self._change(
+            at,
+            name=self.name if name is None else line(name, field="name"),
+            timezone=self.timezone if timezone is None else _timezone(timezone),
+            language=self.language if language is None else Language.of(language),
+            profile=self.profile if profile is None else profile,
+            llm_config_name=self.llm_config_name
             if llm_config_name is None
             else line(llm_config_name, field="llm_config_name", max_length=limits.CONFIG_NAME),
         )
-        self.name, self.timezone, self.language, self.profile, self.llm_config_name = after
-        names = ("name", "timezone", "language", "profile", "llm_config_name")
-        fields = tuple(n for n, old, new in zip(names, before, after, strict=True) if old != new)
-        if fields:
+
+    def _change(self, at: datetime, **values: object) -> None:
+        if fields := self._assign(**values):
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
 
     @property
@@ -298,28 +297,17 @@ class Tenant(Aggregate):
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
 
     def switch_proposals(self, *, is_on: bool, at: datetime) -> None:
-        if self.proposals_off == is_on:
-            self.proposals_off = not is_on
-            fields = ("proposals_off",)
-            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
+        self._change(at, proposals_off=not is_on)
 
     def switch_forgetting(self, *, is_on: bool, at: datetime) -> None:
-        if self.forgets_quiet_chats is not is_on:
-            self.forgets_quiet_chats = is_on
-            fields = ("forgets_quiet_chats",)
-            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
+        self._change(at, forgets_quiet_chats=is_on)
 
     def set_tax(self, rule: TaxRule, *, at: datetime) -> None:
         """Replace the tax and service charge. Confirmed orders keep their totals."""
-        if rule != self.tax:
-            self.tax = rule
-            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("tax",)))
+        self._change(at, tax=rule)
 
     def set_return_policy(self, policy: ReturnPolicy, *, at: datetime) -> None:
-        if policy != self.return_policy:
-            self.return_policy = policy
-            fields = ("return_policy",)
-            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
+        self._change(at, return_policy=policy)
 
     @property
     def rates(self) -> CostRates:
@@ -344,22 +332,15 @@ class Tenant(Aggregate):
 
     def set_selling_rules(self, rules: SellingRules, *, at: datetime) -> None:
         """Replace the selling rules. Confirmed orders keep their terms."""
-        if rules != self.selling:
-            self.selling = rules
-            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("selling",)))
+        self._change(at, selling=rules)
 
     def set_delivery_rules(self, rules: DeliveryRules, *, at: datetime) -> None:
         """Replace the delivery rules. Confirmed orders keep their fees."""
-        if rules != self.delivery:
-            self.delivery = rules
-            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("delivery",)))
+        self._change(at, delivery=rules)
 
     def set_payment_settings(self, settings: PaymentSettings, *, at: datetime) -> None:
         """Replace the payment methods. Confirmed orders keep theirs."""
-        if settings != self.payment_settings:
-            self.payment_settings = settings
-            fields = ("payment_settings",)
-            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
+        self._change(at, payment_settings=settings)
 
     def get_tool(self, tool_id: UUID) -> CustomTool:
         """Return a custom tool. Raises `CustomToolNotFound`."""
@@ -375,17 +356,14 @@ class Tenant(Aggregate):
             raise ToolNameTaken
         if len(tools) > MAX_TOOLS:
             raise TooManyTools
-        self._set_tools(tuple(tools), at)
+        self._change(at, custom_tools=tuple(tools))
 
     def remove_tool(self, tool_id: UUID, *, at: datetime) -> None:
         """Remove a custom tool. Raises `CustomToolNotFound`."""
         removed = self.get_tool(tool_id)
-        self._set_tools(tuple(each for each in self.custom_tools if each is not removed), at)
-
-    def _set_tools(self, tools: tuple[CustomTool, ...], at: datetime) -> None:
-        if tools != self.custom_tools:
-            self.custom_tools = tools
-            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("custom_tools",)))
+        self._change(
+            at, custom_tools=tuple(each for each in self.custom_tools if each is not removed)
+        )
 
     def hold(self, method: PaymentMethod | None) -> timedelta:
         """Return how long an unpaid order with this payment method reserves its stock."""
@@ -393,21 +371,15 @@ class Tenant(Aggregate):
 
     def set_service_rules(self, rules: ServiceRules, *, at: datetime) -> None:
         """Replace the customer service rules. Running SLA timers keep their due times."""
-        if rules != self.service:
-            self.service = rules
-            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("service",)))
+        self._change(at, service=rules)
 
     def set_follow_up_rules(self, rules: FollowUpRules, *, at: datetime) -> None:
         """Replace the rules of the automatic follow-ups."""
-        if rules != self.follow_ups:
-            self.follow_ups = rules
-            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("follow_ups",)))
+        self._change(at, follow_ups=rules)
 
     def set_agent_rights(self, rights: frozenset[Right], *, at: datetime) -> None:
         """Replace the rights of the shop's agents."""
-        if rights != self.agent_rights:
-            self.agent_rights = rights
-            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("agent_rights",)))
+        self._change(at, agent_rights=rights)
 
     @property
     def business_hours(self) -> BusinessHours:

@@ -1,7 +1,7 @@
 """Asks the shop's chat model for the next completion of a turn."""
 
 from collections.abc import Awaitable, Callable, Iterable, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import partial
 from typing import Any
@@ -50,34 +50,28 @@ class NoCompletion(Exception):
         self.fault = fault
 
 
+@dataclass(eq=False, repr=False)
 class ChatModel:
-    """The chat model of one turn, with its fallbacks."""
+    """The chat model of one turn, with its fallbacks.
 
-    def __init__(
-        self,
-        turn: Turn,
-        journal: Journal,
-        llm: TenantLLMSettings,
-        caller: ModelCaller,
-        media: MediaStore | None,
-        language: str,
-        time_left: Callable[[], timedelta],
-        build: Callable[..., list[BaseMessage]] = build_messages,
-        images: Sequence[str] | None = None,
-    ) -> None:
-        """``build`` makes the prompt, from the arguments of `build_messages`.
+    ``build`` makes the prompt, from the arguments of `build_messages`.
+    ``images`` are the paths of the images to show, instead of the customer's latest.
+    """
 
-        ``images`` are the paths of the images to show, instead of the customer's latest.
-        """
-        self._image_paths = images
-        self._build = build
-        self._turn = turn
-        self._journal = journal
-        self._llm = llm
-        self._caller = caller
-        self._images = InputImages(None if media is None else ShopMedia(media, turn.tenant_id))
-        self._language = language
-        self._time_left = time_left
+    turn: Turn
+    journal: Journal
+    llm: TenantLLMSettings
+    caller: ModelCaller
+    media: MediaStore | None
+    language: str
+    time_left: Callable[[], timedelta]
+    build: Callable[..., list[BaseMessage]] = build_messages
+    images: Sequence[str] | None = None
+
+    def __post_init__(self) -> None:
+        self._loader = InputImages(
+            None if self.media is None else ShopMedia(self.media, self.turn.tenant_id)
+        )
 
     async def complete(
         self, overview: ToolOutcome, tools: list[dict[str, Any]]
@@ -107,14 +101,14 @@ class ChatModel:
             raise await self._record_empty_completion(FallbackReason.NO_ANSWER, attempts)
 
         step = response_step(reply, attempts)
-        question = customer_text(self._journal.steps)
+        question = customer_text(self.journal.steps)
         replies = (str(call.args.get(REPLY) or "") for call in step.tool_calls)
         sources = likely_sources(overview.passages, question, step.text, *replies)
         return replace(step, passages=sources)
 
     def _has_hit_size_limit(self, attempt: Attempt) -> bool:
         """Check for a response that was too large, or that spent all its tokens on reasoning."""
-        config = self._llm.models.get(attempt.config_name)
+        config = self.llm.models.get(attempt.config_name)
         is_spent = config is not None and attempt.tokens_out >= config.max_tokens
         return is_spent or attempt.outcome == CompletionTooLarge.code
 
@@ -130,37 +124,35 @@ class ChatModel:
                 config_name=last.config_name,
                 milliseconds=sum(attempt.milliseconds for attempt in attempts),
             )
-            await self._journal.record_response(with_usage(attempts, empty_step))
+            await self.journal.record_response(with_usage(attempts, empty_step))
         return NoCompletion(fault)
 
     async def _load_images(self) -> dict[str, str]:
-        if self._image_paths is None:
-            return await self._images.load(self._turn.history, self._journal.steps)
-        return await self._images.load_paths(self._image_paths)
+        if self.images is None:
+            return await self._loader.load(self.turn.history, self.journal.steps)
+        return await self._loader.load_paths(self.images)
 
     async def _call(
         self, overview: str, tools: list[dict[str, Any]], attempts: list[Attempt], history: int
     ) -> ModelReply:
-        turn = self._turn
-        steps = self._journal.steps
-        build = partial(
-            self._build, turn, steps, self._language, history=history, overview=overview
-        )
+        turn = self.turn
+        steps = self.journal.steps
+        build = partial(self.build, turn, steps, self.language, history=history, overview=overview)
         messages = build()
         size = estimated_tokens(message.text for message in messages)
-        chain = self._llm.chain(turn.llm_config_name, prompt_tokens=size)
+        chain = self.llm.chain(turn.llm_config_name, prompt_tokens=size)
         if not turn.allows_demo_model:
             chain = tuple(config for config in chain if not config.provider.is_offline)
         sees = any(config.sees_images for config in chain)
         if sees and (images := await self._load_images()):
             messages = build(images=images)
-        return await self._caller.call_recorded(
+        return await self.caller.call_recorded(
             chain,
             messages,
             tools=tools,
-            deadline=self._time_left(),
+            deadline=self.time_left(),
             attempts=attempts,
-            end_user=self._llm.pseudonym(turn.customer_id),
+            end_user=self.llm.pseudonym(turn.customer_id),
         )
 
 

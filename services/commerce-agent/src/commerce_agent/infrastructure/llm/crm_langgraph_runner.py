@@ -6,7 +6,7 @@ turn's policy chooses the next node from it, so a resumed turn enters where the 
 
 import time
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import KW_ONLY, dataclass, replace
 from datetime import timedelta
 from functools import partial
 from typing import Literal, TypedDict, cast
@@ -61,22 +61,21 @@ _PARTING_CHECK_TIME = timedelta(seconds=15)
 Monotonic = Callable[[], float]
 
 
+@dataclass(eq=False, repr=False)
 class CRMLangGraphRunner:
-    """Runs conversation turns. One instance per process; it holds no per-turn state."""
+    """Runs conversation turns. One instance per process; it holds no per-turn state.
 
-    def __init__(
-        self,
-        caller: ModelCaller,
-        executors: Mapping[str, ToolExecutor],
-        *,
-        monotonic: Monotonic = time.monotonic,
-        media: MediaStore | None = None,
-    ) -> None:
-        """``media`` stores the customers' images. Without it, the model gets no images."""
-        self._caller = caller
-        self._media = media
-        self._tools = ToolRegistry(executors)
-        self._monotonic = monotonic
+    ``media`` stores the customers' images. Without it, the model gets no images.
+    """
+
+    caller: ModelCaller
+    executors: Mapping[str, ToolExecutor]
+    _: KW_ONLY
+    monotonic: Monotonic = time.monotonic
+    media: MediaStore | None = None
+
+    def __post_init__(self) -> None:
+        self._tools = ToolRegistry(self.executors)
         self._graph = _build_graph()
 
     async def run(
@@ -94,7 +93,7 @@ class CRMLangGraphRunner:
             Fenced: this worker has lost the conversation's lease.
         """
         run = _AgentRun(
-            turn, journal, model_settings, self._caller, self._tools, self._monotonic, self._media
+            turn, journal, model_settings, self.caller, self._tools, self.monotonic, self.media
         )
         await run.read_overview()
         state = await self._graph.ainvoke({"run": run, "outcome": None})

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Callable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Any, Final, cast
 
 import httpx2
@@ -82,37 +82,28 @@ class BadArguments(Invalid):
     message = "These arguments cannot be used."
 
 
+@dataclass(eq=False, repr=False)
 class ToolCalls:
     """The tool calls of one run of a turn."""
 
-    def __init__(
-        self,
-        turn: Turn,
-        journal: Journal,
-        tools: ToolRegistry,
-        language: str,
-        ask_consent: AskConsent = always_unsure,
-        has_checking_model: bool = False,
-        ask_cancellation: AskCancellation = always_unsure,
-        ask_safety: AskSafety = always_unsure,
-        ask_silence: AskSilence = always_unsure,
-        sees_images: bool = False,
-        ask_dropped: AskDropped = always_unsure,
-    ) -> None:
-        self._sees_images = sees_images
-        self._ask_consent = ask_consent
-        self._ask_cancellation = ask_cancellation
-        self._ask_dropped = ask_dropped
-        self._ask_safety = ask_safety
-        self._ask_silence = ask_silence
-        self._has_checking_model = has_checking_model
-        self._turn = turn
-        self._journal = journal
-        self._tools = tools
-        self._language = language
+    turn: Turn
+    journal: Journal
+    tools: ToolRegistry
+    language: str
+    ask_consent: AskConsent = always_unsure
+    has_checking_model: bool = False
+    ask_cancellation: AskCancellation = always_unsure
+    ask_safety: AskSafety = always_unsure
+    ask_silence: AskSilence = always_unsure
+    sees_images: bool = False
+    ask_dropped: AskDropped = always_unsure
+
+    def __post_init__(self) -> None:
         self._prompt_passages: list[str] = []
-        shown = (each for done in view.tool_result_steps(journal.steps) for each in done.handles)
-        self._handles = HandleRegistry((*turn.handles, *shown), turn.background.catalogue)
+        shown = (
+            each for done in view.tool_result_steps(self.journal.steps) for each in done.handles
+        )
+        self._handles = HandleRegistry((*self.turn.handles, *shown), self.turn.background.catalogue)
 
     @property
     def state(self) -> ConversationState:
@@ -121,20 +112,20 @@ class ToolCalls:
 
     @property
     def _states(self) -> list[ConversationState]:
-        moves = (done.state for done in view.tool_result_steps(self._journal.steps) if done.state)
-        return [self._turn.state, *moves]
+        moves = (done.state for done in view.tool_result_steps(self.journal.steps) if done.state)
+        return [self.turn.state, *moves]
 
     @property
     def schemas(self) -> list[dict[str, Any]]:
         """The schemas of the tools on offer."""
-        shop = self._turn.shop
-        background = self._turn.background
+        shop = self.turn.shop
+        background = self.turn.background
         settings = ToolSettings.of(
             shop,
             has_large_knowledge=background.has_large_knowledge,
             has_orders=background.may_have_orders or self._handles.has_orders,
         )
-        return schemas_with(self._tools, shop.custom_tools, settings)
+        return schemas_with(self.tools, shop.custom_tools, settings)
 
     async def read_overview(self) -> ToolOutcome:
         """Read the basket and the products shown earlier. Nothing is journaled."""
@@ -144,7 +135,7 @@ class ToolCalls:
 
     async def read(self, name: str) -> ToolOutcome:
         """Run an executor that only reads and is no tool, if there is one."""
-        read = self._tools.executors.get(name)
+        read = self.tools.executors.get(name)
         outcome = (read and await read(self.context_for(name))) or ToolOutcome(result="")
         self._handles.restore_new(outcome.handles)
         return outcome
@@ -152,13 +143,13 @@ class ToolCalls:
     def context_for(self, name: str) -> AgentContext:
         """Return the context for code that reads, outside any call of the model."""
         request = ToolRequest(id=name, name=name, args={})
-        return self._context(_EffectRecorder(self._journal, request, 0))
+        return self._context(_EffectRecorder(self.journal, request, 0))
 
     @property
     def agreed(self) -> Question | None:
         """The recap that the customer's pending messages confirm, if any."""
-        incoming = list(view.customer_messages(self._journal.steps))
-        return agreed_recap(self._turn, incoming)
+        incoming = list(view.customer_messages(self.journal.steps))
+        return agreed_recap(self.turn, incoming)
 
     async def execute_call(self, call: int, request: ToolRequest, parting_words: str = "") -> None:
         """Execute a tool call and journal its result. ``parting_words`` go with a hand-over.
@@ -170,9 +161,9 @@ class ToolCalls:
             DatabaseUnavailable, Contended: nothing was journaled.
         """
         request = self._decoded(request)
-        change = _EffectRecorder(self._journal, request, call, parting_words)
+        change = _EffectRecorder(self.journal, request, call, parting_words)
         try:
-            async with asyncio.timeout(TOOL_TIMEOUT_SECONDS * self._turn.slowness):
+            async with asyncio.timeout(TOOL_TIMEOUT_SECONDS * self.turn.slowness):
                 outcome = await self._run(request, change)
         except DatabaseUnavailable, Contended:
             raise  # not reported to the model: the turn is retried later
@@ -182,23 +173,23 @@ class ToolCalls:
             log.warning("tool_unavailable", tool=request.name, cause=type(error).__name__)
             outcome = ToolOutcome(result=error_result("tool_unavailable", _OUTAGE_NOTE))
         except EffectAlreadyApplied as earlier:
-            await self._journal.adopt(earlier.done, call=call)
+            await self.journal.adopt(earlier.done, call=call)
             return
         except DomainError as error:
             outcome = refusal(error)
         if outcome is None:
             assert change.step is not None
-            await self._journal.adopt(change.step, call=call)
+            await self.journal.adopt(change.step, call=call)
         elif outcome.committed:
-            await self._journal.adopt(_result_step(request, outcome), call=call)
+            await self.journal.adopt(_result_step(request, outcome), call=call)
         else:
-            await self._journal.record_result(_result_step(request, outcome), call=call)
+            await self.journal.record_result(_result_step(request, outcome), call=call)
 
     async def refuse(self, call: int, request: ToolRequest) -> None:
         """Journal an error result for a call over the limit, without executing it."""
         result = error_result("too_many_calls", "This reply has used up its tool calls.")
         step = _result_step(request, ToolOutcome(result=result))
-        await self._journal.record_result(step, call=call)
+        await self.journal.record_result(step, call=call)
 
     async def _run(self, request: ToolRequest, change: _EffectRecorder) -> ToolOutcome | None:
         if custom := self._find_custom(request.name):
@@ -217,10 +208,10 @@ class ToolCalls:
         if custom := self._find_custom(request.name):
             schema = decode_json(custom.definition.parameters)
             return replace(request, args=decode_arguments(request.args, schema))
-        return replace(request, args=self._tools.decode(request.name, request.args))
+        return replace(request, args=self.tools.decode(request.name, request.args))
 
     def _find_custom(self, name: str) -> CustomTool | None:
-        tools = self._turn.shop.custom_tools
+        tools = self.turn.shop.custom_tools
         return next((tool for tool in tools if tool.definition.prompt_name == name), None)
 
     def _find(self, name: str) -> BaseTool:
@@ -229,43 +220,43 @@ class ToolCalls:
         A look at a payment moves the state, though the basket and its recap are still there.
         """
         states = self._states
-        if self._turn.asked is not None:
+        if self.turn.asked is not None:
             states.append(ConversationState.CHECKOUT)
         has_orders = self._handles.has_orders
         for state in states:
-            if tool := self._tools.find(name, state, has_orders):
+            if tool := self.tools.find(name, state, has_orders):
                 return tool
-        error = WrongState if name in self._tools else UnknownTool
-        raise error(self._tools.explain_missing(name, self.state, has_orders))
+        error = WrongState if name in self.tools else UnknownTool
+        raise error(self.tools.explain_missing(name, self.state, has_orders))
 
     async def _run_custom(
         self, tool: CustomTool, request: ToolRequest, change: _EffectRecorder
     ) -> ToolOutcome | None:
         """Call one of the shop's own tools. They may run in every state."""
         _check_readable(request)
-        if len(custom_results(self._journal.steps)) >= MAX_CUSTOM_CALLS:
+        if len(custom_results(self.journal.steps)) >= MAX_CUSTOM_CALLS:
             message = "This reply has used up its calls to the shop's own tools."
             return ToolOutcome(result=error_result("too_many_calls", message))
-        execute = self._tools.executors[CALL_CUSTOM_TOOL]
-        repeats = repeated_call(self._journal.steps, request)
+        execute = self.tools.executors[CALL_CUSTOM_TOOL]
+        repeats = repeated_call(self.journal.steps, request)
         return await execute(
             self._context(change), tool=tool, arguments=request.args, repeats=repeats
         )
 
     def _context(self, change: _EffectRecorder) -> AgentContext:
-        turn = self._turn
-        incoming = tuple(view.customer_messages(self._journal.steps))
+        turn = self.turn
+        incoming = tuple(view.customer_messages(self.journal.steps))
         text = unquoted_customer_text(incoming)
         before = (each.text for each in turn.history if each.by == "customer")
-        steps = list(view.tool_result_steps(self._journal.steps))
+        steps = list(view.tool_result_steps(self.journal.steps))
         passages = (text for done in steps for text in done.known.knowledge)
         return AgentContext(
             tenant_id=turn.tenant_id,
             customer_id=turn.customer_id,
             conversation_id=turn.conversation_id,
             state=self.state,
-            language=self._language,
-            is_foreign=self._language != turn.shop.language,
+            language=self.language,
+            is_foreign=self.language != turn.shop.language,
             currency=turn.shop.currency,
             timezone=turn.shop.timezone,
             now=turn.now,
@@ -288,24 +279,24 @@ class ToolCalls:
             opening_hours=turn.shop.opening_hours,
             last_delivery=turn.customer.last_delivery,
             has_confirmed=view.has_placed_order(steps),
-            has_image=self._sees_images and bool(images_in_view(turn.history, incoming)),
+            has_image=self.sees_images and bool(images_in_view(turn.history, incoming)),
             has_price_list=turn.customer.has_price_list,
             has_phone=turn.customer.has_phone,
             shop_address=turn.shop.address,
             storefront_url=turn.shop.storefront_url,
-            ask_consent=self._ask_consent,
-            ask_cancellation=self._ask_cancellation,
-            ask_dropped=self._ask_dropped,
-            ask_safety=self._ask_safety,
-            ask_silence=self._ask_silence,
-            requested_tools=view.requested_tools(self._journal.steps),
+            ask_consent=self.ask_consent,
+            ask_cancellation=self.ask_cancellation,
+            ask_dropped=self.ask_dropped,
+            ask_safety=self.ask_safety,
+            ask_silence=self.ask_silence,
+            requested_tools=view.requested_tools(self.journal.steps),
             listed=view.listed_lines(steps),
-            images=view.images(self._journal.steps),
-            next_change=view.next_change(self._journal.steps),
-            has_checking_model=self._has_checking_model,
-            blocks=view.reply_blocks(self._journal.steps, turn.history),
+            images=view.images(self.journal.steps),
+            next_change=view.next_change(self.journal.steps),
+            has_checking_model=self.has_checking_model,
+            blocks=view.reply_blocks(self.journal.steps, turn.history),
             parting_words=change.parting_words,
-            pointed_at=view.pointed_at(self._journal.steps, turn.history),
+            pointed_at=view.pointed_at(self.journal.steps, turn.history),
         )
 
 

@@ -5,6 +5,7 @@ It uses Midtrans' message format and parser, so testing with it exercises the Mi
 
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import KW_ONLY, dataclass
 from typing import Any, Final
 
 from commerce_agent.application.ports.payments.gateway import (
@@ -50,34 +51,29 @@ _MIDTRANS_STATUSES: Final[Mapping[SandboxState, tuple[str, str]]] = {
 """Midtrans' status code and transaction status."""
 
 
+@dataclass(eq=False, repr=False)
 class SandboxClient:
-    """A `PaymentGateway` for the sandbox, which makes no network calls."""
+    """A `PaymentGateway` for the sandbox, which makes no network calls.
 
-    def __init__(
-        self,
-        payments: SandboxPayments,
-        *,
-        tenant_id: TenantId,
-        account_id: PaymentAccountId,
-        key: str,
-        base_url: str,
-    ) -> None:
-        """``base_url`` is the gateway's external URL."""
-        self._payments = payments
-        self._tenant_id = tenant_id
-        self._account_id = account_id
-        self._key = key
-        self._base_url = base_url
+    ``base_url`` is the gateway's external URL.
+    """
+
+    payments: SandboxPayments
+    _: KW_ONLY
+    tenant_id: TenantId
+    account_id: PaymentAccountId
+    key: str
+    base_url: str
 
     @property
     def is_production(self) -> bool:
         return False
 
     async def create_transaction(self, page: PaymentPage) -> Transaction:
-        payment = await self._payments.open(self._tenant_id, self._account_id, page)
+        payment = await self.payments.open(self.tenant_id, self.account_id, page)
         if payment.state is not SandboxState.OPEN or payment.amount != page.amount:
             raise ReferenceTaken
-        url = f"{self._base_url}{PATH}{payment.code}"
+        url = f"{self.base_url}{PATH}{payment.code}"
         code = None
         if page.method is not None:
             # No bank has accounts that begin with zeros, and the QR code opens the payment page.
@@ -87,7 +83,7 @@ class SandboxClient:
     async def check_transaction_status(
         self, reference: str, provider_id: str = ""
     ) -> TransactionStatus:
-        payment = await self._payments.find(self._tenant_id, self._account_id, reference)
+        payment = await self.payments.find(self.tenant_id, self.account_id, reference)
         if payment is None:
             return TransactionStatus(reference=reference, state=TransactionState.UNKNOWN, raw={})
         return read_status(_body(payment), is_production=False)
@@ -101,26 +97,26 @@ class SandboxClient:
     async def refund(
         self, reference: str, amount: Money, *, key: str, reason: str, provider_id: str = ""
     ) -> TransactionStatus:
-        payment = await self._payments.find(self._tenant_id, self._account_id, reference)
+        payment = await self.payments.find(self.tenant_id, self.account_id, reference)
         if payment is None:
             raise ProviderRefused("there is no such payment", reason="unknown")
         try:
-            await self._payments.refund(payment, amount, key=key)
+            await self.payments.refund(payment, amount, key=key)
         except SandboxPaymentEnded as error:
             raise ProviderRefused(reason=error.detail) from error
         return await self.check_transaction_status(reference)
 
     def is_genuine(self, headers: Mapping[str, str], body: bytes) -> bool:
-        return is_signed(body, self._key)
+        return is_signed(body, self.key)
 
     def parse_notification(self, headers: Mapping[str, str], body: bytes) -> Notification:
         return read_notification(body)
 
     async def _end(self, reference: str, state: SandboxState) -> TransactionStatus:
-        payment = await self._payments.find(self._tenant_id, self._account_id, reference)
+        payment = await self.payments.find(self.tenant_id, self.account_id, reference)
         if payment is not None and payment.state.can_be_paid:
             with suppress(SandboxPaymentEnded):  # paid concurrently; the status will show it
-                await self._payments.set_state(payment, state)
+                await self.payments.set_state(payment, state)
         return await self.check_transaction_status(reference)
 
 

@@ -181,10 +181,7 @@ class SqlVoucherQueries(SqlQueries):
     async def get(self, tenant_id: TenantId, voucher_id: VoucherId) -> VoucherOverview:
         """Raises `VoucherNotFound`."""
         query = _overviews(tenant_id).where(vouchers.c.id == voucher_id)
-        row = (await self._execute(tenant_id, query)).mappings().first()
-        if row is None:
-            raise VoucherNotFound
-        return _to_overview(row)
+        return _to_overview(await self._get_row(tenant_id, query, VoucherNotFound))
 
     async def list(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None, search: str = ""

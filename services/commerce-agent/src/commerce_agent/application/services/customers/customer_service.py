@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import TypedDict, Unpack
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
 from commerce_agent.application.services.customers import erasure
@@ -26,6 +27,14 @@ from shared.kernel.ids import TenantId
 from shared.kernel.json_codec import encode_json
 
 
+class Profile(TypedDict, total=False):
+    name: str | None
+    phone: str | None
+    address: str | None
+    language: str | None
+    note: str | None
+
+
 @dataclass(frozen=True, slots=True)
 class CustomerService:
     """Creates, updates, merges and erases customers."""
@@ -33,30 +42,13 @@ class CustomerService:
     uow: UnitOfWorkFactory
     now: Clock
 
-    async def create(
-        self,
-        tenant_id: TenantId,
-        *,
-        name: str | None = None,
-        phone: str | None = None,
-        address: str | None = None,
-        language: str | None = None,
-        note: str | None = None,
-    ) -> Customer:
+    async def create(self, tenant_id: TenantId, **profile: Unpack[Profile]) -> Customer:
         """Create a customer.
 
         Raises:
             BadPhone, BadText, UnknownLanguage: a field is invalid.
         """
-        customer = Customer.create(
-            tenant_id=tenant_id,
-            name=name,
-            phone=phone,
-            address=address,
-            language=language,
-            note=note,
-            at=self.now(),
-        )
+        customer = Customer.create(tenant_id=tenant_id, at=self.now(), **profile)
         async with self.uow(tenant_id) as uow:
             uow.customers.add(customer)
             await uow.commit()
@@ -72,14 +64,10 @@ class CustomerService:
         tenant_id: TenantId,
         customer_id: CustomerId,
         *,
-        name: str | None = None,
-        phone: str | None = None,
-        address: str | None = None,
-        language: str | None = None,
-        note: str | None = None,
         opted_out: bool | None = None,
         blocked: bool | None = None,
         expected_version: int | None = None,
+        **profile: Unpack[Profile],
     ) -> Customer:
         """Update a customer. ``None`` leaves a field unchanged; an empty string clears it.
 
@@ -94,9 +82,7 @@ class CustomerService:
             customer = await uow.customers.get(customer_id)
             expect_version(customer.version, expected_version)
             at = self.now()
-            changed = customer.change_profile(
-                name=name, phone=phone, address=address, language=language, note=note, at=at
-            )
+            changed = customer.change_profile(at=at, **profile)
             if changed:
                 customer.mark_entered()
             if "phone" in changed:
@@ -198,11 +184,8 @@ class CustomerService:
         tenant_id: TenantId,
         customer_id: CustomerId,
         *,
-        name: str | None = None,
-        language: str | None = None,
-        address: str | None = None,
-        note: str | None = None,
         effect: EffectKey | None = None,
+        **profile: Unpack[Profile],
     ) -> str:
         """Save the profile details that the customer gave in the chat.
 
@@ -218,9 +201,7 @@ class CustomerService:
             if uow.replayed is not None:
                 return uow.replayed
             customer = await uow.customers.get(customer_id)
-            fields = customer.change_profile(
-                name=name, language=language, address=address, note=note, at=self.now()
-            )
+            fields = customer.change_profile(at=self.now(), **profile)
             result = encode_json({"updated": fields}).decode()
             done = None if effect is None else ToolResultStep(request=effect.request, result=result)
             await uow.commit(done)

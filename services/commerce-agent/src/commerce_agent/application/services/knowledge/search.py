@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import KW_ONLY, dataclass, replace
 from datetime import timedelta
 from typing import Final
 
@@ -41,21 +41,17 @@ _RETRY_DELAY: Final = timedelta(minutes=2)
 log = structlog.get_logger()
 
 
+@dataclass(eq=False, repr=False)
 class SemanticSearch:
     """Finds passages by their embeddings. One per process."""
 
-    def __init__(
-        self,
-        embedder: Embedder,
-        store: VectorStore,
-        *,
-        monotonic: Callable[[], float] = time.monotonic,
-        watch: ServiceWatch = UNWATCHED,
-    ) -> None:
-        self._embedder = embedder
-        self._watch = watch
-        self._store = store
-        self._monotonic = monotonic
+    embedder: Embedder
+    store: VectorStore
+    _: KW_ONLY
+    monotonic: Callable[[], float] = time.monotonic
+    watch: ServiceWatch = UNWATCHED
+
+    def __post_init__(self) -> None:
         self._paused_until = 0.0
         self._next_update: dict[TenantId, float] = {}
 
@@ -63,40 +59,34 @@ class SemanticSearch:
         self, tenant_id: TenantId, corpus: Corpus, query: str, *, also: Sequence[PassageKey] = ()
     ) -> dict[PassageKey, float]:
         """Score the nearest passages and those in ``also``; empty without model or pgvector."""
-        if self._monotonic() < self._paused_until or not await self._store.is_available():
+        if self.monotonic() < self._paused_until or not await self.store.is_available():
             return {}
         await self._request_update(tenant_id)
         call = ServiceCall(tenant_id, OutsideService.EMBEDDINGS)
         try:
-            async with self._watch.calling(call), asyncio.timeout(QUERY_TIMEOUT_SECONDS):
-                [vector] = await self._embedder.embed([query])
+            async with self.watch.calling(call), asyncio.timeout(QUERY_TIMEOUT_SECONDS):
+                [vector] = await self.embedder.embed([query])
         except (EmbeddingFailed, TimeoutError) as error:
             log.warning("search_without_embeddings", cause=str(error) or "timeout")
-            self._paused_until = self._monotonic() + OUTAGE_PAUSE_SECONDS
+            self._paused_until = self.monotonic() + OUTAGE_PAUSE_SECONDS
             return {}
-        return await self._store.nearest(tenant_id, corpus, self._embedder.model, vector, also=also)
+        return await self.store.nearest(tenant_id, corpus, self.embedder.model, vector, also=also)
 
     async def _request_update(self, tenant_id: TenantId) -> None:
         """Catch up with product changes, a new model or a restore, in shops that search."""
-        if self._monotonic() >= self._next_update.get(tenant_id, 0.0):
-            self._next_update[tenant_id] = self._monotonic() + _UPDATE_INTERVAL_SECONDS
-            await self._store.request_update(tenant_id)
+        if self.monotonic() >= self._next_update.get(tenant_id, 0.0):
+            self._next_update[tenant_id] = self.monotonic() + _UPDATE_INTERVAL_SECONDS
+            await self.store.request_update(tenant_id)
 
 
+@dataclass(eq=False, repr=False)
 class EmbeddingUpdate:
     """Handles ``search.embed``. Without an embedding model or pgvector it does nothing."""
 
-    def __init__(
-        self,
-        uow: UnitOfWorkFactory,
-        store: VectorStore,
-        embedder: Embedder | None,
-        watch: ServiceWatch = UNWATCHED,
-    ) -> None:
-        self._uow = uow
-        self._store = store
-        self._embedder = embedder
-        self._watch = watch
+    uow: UnitOfWorkFactory
+    store: VectorStore
+    embedder: Embedder | None
+    watch: ServiceWatch = UNWATCHED
 
     async def handle(self, claim: Claim) -> None:
         """Embed some of the shop's pending texts. Raises `Postpone` if more remain."""
@@ -106,22 +96,22 @@ class EmbeddingUpdate:
         except EmbeddingFailed as error:
             log.warning("embedding_postponed", tenant=claim.tenant_id, cause=error.detail)
             raise Postpone(_RETRY_DELAY) from error
-        async with self._uow(claim.tenant_id) as uow:
+        async with self.uow(claim.tenant_id) as uow:
             uow.tx.finish_with_commit(claim)
             await uow.commit()
 
     async def update(self, tenant_id: TenantId) -> bool:
         """Embed one batch and return whether more may remain. Raises `EmbeddingFailed`."""
-        if self._embedder is None or not await self._store.is_available():
+        if self.embedder is None or not await self.store.is_available():
             return False
-        model = self._embedder.model
-        pending = await self._store.pending(tenant_id, model, limit=_PASSAGES_PER_RUN)
+        model = self.embedder.model
+        pending = await self.store.pending(tenant_id, model, limit=_PASSAGES_PER_RUN)
         call = ServiceCall(tenant_id, OutsideService.EMBEDDINGS)
         for start in range(0, len(pending), _PASSAGES_PER_CALL):
             batch = pending[start : start + _PASSAGES_PER_CALL]
-            async with self._watch.calling(call):
-                vectors = await self._embedder.embed([each.text for each in batch])
-            await self._store.put(tenant_id, model, dict(zip(batch, vectors, strict=True)))
+            async with self.watch.calling(call):
+                vectors = await self.embedder.embed([each.text for each in batch])
+            await self.store.put(tenant_id, model, dict(zip(batch, vectors, strict=True)))
         return len(pending) == _PASSAGES_PER_RUN
 
 

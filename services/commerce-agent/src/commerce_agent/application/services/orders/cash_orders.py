@@ -56,7 +56,7 @@ class CashOrderService:
                 if order.fulfilment_status is not FulfilmentStatus.DELIVERED:
                     order.deliver(at=at)
             if not order.status.is_paid:
-                await self.payments.book_total(uow, order, actor=actor)
+                await self.payments.book(uow, order, actor=actor)
             await uow.commit()
         return order
 

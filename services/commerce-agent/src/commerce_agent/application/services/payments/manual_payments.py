@@ -157,10 +157,6 @@ class ManualPaymentService:
         async with self.uow(orders[0].tenant_id) as uow:
             return await read_held(uow, {order.customer_id for order in orders})
 
-    async def book_total(self, uow: UnitOfWork, order: Order, *, actor: str) -> Payment:
-        """`book` all that is outstanding, by the order's own method."""
-        return await self.book(uow, order, actor=actor)
-
     async def close_links(self, tenant_id: TenantId, order_ids: Iterable[OrderId]) -> None:
         """Check these orders' open links now. If that fails, the queued check follows."""
         async with self.uow(tenant_id) as uow:

@@ -165,14 +165,9 @@ class PaymentAccount(Aggregate):
             "fee": fee,
             "fee_basis_points": None if fee_rate is None else fee_rate.basis_points,
         }
-        changes = {
-            field: value
-            for field, value in wanted.items()
-            if value is not None and value != getattr(self, field)
-        }
-        for changed, value in changes.items():
-            setattr(self, changed, value)
-        if changes:
+        if changes := self._assign(
+            **{k: value for k, value in wanted.items() if value is not None}
+        ):
             fields = tuple(name.removesuffix("_ciphertext") for name in changes)
             self._record(
                 PaymentAccountUpdated(

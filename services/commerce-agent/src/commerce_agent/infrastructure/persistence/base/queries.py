@@ -8,6 +8,7 @@ from sqlalchemy import ColumnElement, Executable, Result, RowMapping, Select
 from commerce_agent.application.queries.page import Page
 from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
@@ -25,6 +26,14 @@ class SqlQueries:
         """Run one query. Its rows are buffered, so they can be read after the transaction."""
         async with Transaction(self._database, tenant_id) as tx:
             return await tx.connection.execute(query, values)
+
+    async def _get_row(
+        self, tenant_id: TenantId, query: Executable, missing: type[NotFound]
+    ) -> RowMapping:
+        """Return the first row of a query, or raise ``missing``."""
+        if row := (await self._execute(tenant_id, query)).mappings().first():
+            return row
+        raise missing
 
     async def _select_page(
         self,

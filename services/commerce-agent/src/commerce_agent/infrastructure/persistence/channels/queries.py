@@ -47,10 +47,7 @@ class SqlChannelQueries(SqlQueries):
 
     async def get(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelRow:
         query = select(channels).filter_by(tenant_id=tenant_id, id=channel_id)
-        row = (await self._execute(tenant_id, query)).mappings().first()
-        if row is None:
-            raise ChannelNotFound
-        return _to_row(row)
+        return _to_row(await self._get_row(tenant_id, query, ChannelNotFound))
 
     async def traffic(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelTraffic:
         values = {"tenant": tenant_id, "channel": channel_id}

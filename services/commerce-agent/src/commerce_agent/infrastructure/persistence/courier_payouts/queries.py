@@ -25,10 +25,7 @@ class SqlCourierPayoutQueries(SqlQueries):
     async def get(self, tenant_id: TenantId, payout_id: CourierPayoutId) -> CourierPayout:
         """Raises `CourierPayoutNotFound`."""
         query = select(courier_payouts).filter_by(tenant_id=tenant_id, id=payout_id)
-        row = (await self._execute(tenant_id, query)).mappings().first()
-        if row is None:
-            raise CourierPayoutNotFound
-        return to_payout(row)
+        return to_payout(await self._get_row(tenant_id, query, CourierPayoutNotFound))
 
     async def list(
         self,

@@ -39,10 +39,7 @@ class SqlHelpdeskQueries(ViewerQueries):
     async def label(self, tenant_id: TenantId, label_id: LabelId) -> Label:
         """Raises `LabelNotFound`."""
         query = select(labels).where(labels.c.tenant_id == tenant_id, labels.c.id == label_id)
-        row = (await self._execute(tenant_id, query)).mappings().one_or_none()
-        if row is None:
-            raise LabelNotFound
-        return to_label(row)
+        return to_label(await self._get_row(tenant_id, query, LabelNotFound))
 
     async def labels(self, tenant_id: TenantId) -> builtins.list[tuple[Label, int]]:
         """List all labels by name, each with the number of conversations that have it."""
@@ -79,10 +76,7 @@ class SqlHelpdeskQueries(ViewerQueries):
     async def quick_reply(self, tenant_id: TenantId, reply_id: QuickReplyId) -> QuickReply:
         """Raises `QuickReplyNotFound`."""
         query = select(quick_replies).filter_by(tenant_id=tenant_id, id=reply_id)
-        row = (await self._execute(tenant_id, query)).mappings().one_or_none()
-        if row is None:
-            raise QuickReplyNotFound
-        return to_quick_reply(row)
+        return to_quick_reply(await self._get_row(tenant_id, query, QuickReplyNotFound))
 
     async def quick_replies(
         self,

@@ -1,6 +1,7 @@
 """SQL for the reads that precede storing a webhook."""
 
 from collections.abc import Sequence
+from dataclasses import KW_ONLY, dataclass
 from typing import Any, Final
 
 from sqlalchemy import Table
@@ -88,28 +89,21 @@ _READ_CHAT: Final = Prepared(
 )
 
 
+@dataclass(eq=False, repr=False)
 class SqlIntake:
     """SQL implementation of `Intake`."""
 
-    def __init__(
-        self,
-        connection: AsyncConnection,
-        tenant_id: TenantId,
-        *,
-        channels: SqlChannelRepository,
-        customers: SqlCustomerRepository,
-        conversations: SqlConversationRepository,
-    ) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
-        self._channels = channels
-        self._customers = customers
-        self._conversations = conversations
+    connection: AsyncConnection
+    tenant_id: TenantId
+    _: KW_ONLY
+    channels: SqlChannelRepository
+    customers: SqlCustomerRepository
+    conversations: SqlConversationRepository
 
     async def find_event(self, inbox_id: InboxId) -> ReceivedEvent | None:
         for row in await self._fetch(_FIND_EVENT, event=inbox_id):
             if channel := _CHANNEL.read(row):
-                self._channels.track(channel)
+                self.channels.track(channel)
             if event := _EVENT.read(row):
                 return to_received_event(event, may_be_private=row["may_be_private"])
         return None
@@ -119,9 +113,9 @@ class SqlIntake:
     ) -> IncomingChat:
         # A statement of its own: the next one then sees what the locks' last holders committed.
         await lock_names(
-            self._connection,
+            self.connection,
             message_lock_name(channel_id, native_id),
-            *address_lock_names(self._tenant_id, addresses),
+            *address_lock_names(self.tenant_id, addresses),
         )
         rows = await self._fetch(
             _READ_CHAT, channel=channel_id, addresses=list(addresses), native=native_id
@@ -133,12 +127,12 @@ class SqlIntake:
             is_known_id=rows[0]["is_known_id"],
             has_early_events=rows[0]["has_early_events"],
             customers=tuple(
-                self._customers.track(customer | {"addresses": row["addresses"]})
+                self.customers.track(customer | {"addresses": row["addresses"]})
                 for row in rows
                 if (customer := _CUSTOMER.read(row))
             ),
-            conversation=self._conversations.track(conversation) if conversation else None,
+            conversation=self.conversations.track(conversation) if conversation else None,
         )
 
     async def _fetch(self, statement: Prepared, **values: Any) -> Sequence[Record]:
-        return await statement.fetch(self._connection, {"tenant": self._tenant_id, **values})
+        return await statement.fetch(self.connection, {"tenant": self.tenant_id, **values})

@@ -21,10 +21,7 @@ class SqlPaymentQueries(SqlQueries):
     async def get(self, tenant_id: TenantId, payment_id: PaymentId) -> Payment:
         """Raises `PaymentNotFound`."""
         query = select(payments).filter_by(tenant_id=tenant_id, id=payment_id)
-        row = (await self._execute(tenant_id, query)).mappings().first()
-        if row is None:
-            raise PaymentNotFound
-        return to_payment(row)
+        return to_payment(await self._get_row(tenant_id, query, PaymentNotFound))
 
     async def list(
         self,

@@ -52,10 +52,7 @@ class SqlReturnQueries(SqlQueries):
     async def get(self, tenant_id: TenantId, return_id: ReturnId) -> Return:
         """Raises `ReturnNotFound`."""
         query = select(returns).filter_by(tenant_id=tenant_id, id=return_id)
-        row = (await self._execute(tenant_id, query)).mappings().first()
-        if row is None:
-            raise ReturnNotFound
-        return to_return(row)
+        return to_return(await self._get_row(tenant_id, query, ReturnNotFound))
 
     async def list(
         self,
