@@ -109,7 +109,7 @@ async def test_without_a_verdict_the_chat_is_handed_over_without_a_repair() -> N
 
 async def test_a_model_that_never_answers_leaves_time_for_the_hand_over() -> None:
     shop = checked_shop(HALAL, verdicts=[asyncio.Event()], checker="test", seconds=0.3)
-    shop.runner._monotonic = lambda: 0.0
+    shop.runner.monotonic = lambda: 0.0
     journal = MemoryJournal(shop.turn, [customer_step("halal?"), ModelResponseStep(text=HALAL)])
     assert await shop.run(journal) == HandedOver()
 
@@ -118,7 +118,7 @@ async def test_a_turn_that_has_no_time_left_is_checked_when_it_resumes() -> None
     shop = checked_shop(checker="test")
     journal = MemoryJournal(shop.turn, [customer_step("halal?"), ModelResponseStep(text=HALAL)])
     times = iter([0.0])
-    shop.runner._monotonic = lambda: next(times, 90.0)
+    shop.runner.monotonic = lambda: next(times, 90.0)
     with pytest.raises(AgentUnavailable):
         await shop.run(journal)
     assert (await shop.run(journal)).text == HALAL
@@ -132,7 +132,7 @@ async def test_a_hand_over_does_not_wait_for_a_verdict_on_its_words() -> None:
     steps = [customer_step("bajunya sobek"), ModelResponseStep(text="", tool_calls=(request,))]
     journal = MemoryJournal(shop.turn, steps)
     times = iter([0.0])
-    shop.runner._monotonic = lambda: next(times, 0.2)
+    shop.runner.monotonic = lambda: next(times, 0.2)
     assert await shop.run(journal) == HandedOver()
     assert verdicts_in(journal)[0].failures
 

@@ -33,6 +33,11 @@ from shared.kernel.tasks import Claim, Queue, Task
 from shared.persistence.mapping import from_stored, to_stored
 from shared.security.crypto import TenantCipher
 
+
+def _task(kind: str, key: UUID | str, **options: Any) -> Task:
+    return Task(queue=Queue.CRM_TASKS, kind=kind, key=str(key), **options)
+
+
 TURN_TASK: Final = "conversation.turn"
 
 
@@ -42,9 +47,7 @@ def turn_task(conversation_id: ConversationId, *, available_at: datetime | None 
     Enqueuing it again raises the generation of the same row, so a worker that is just finishing
     does not delete it.
     """
-    return Task(
-        queue=Queue.CRM_TASKS, kind=TURN_TASK, key=str(conversation_id), available_at=available_at
-    )
+    return _task(TURN_TASK, conversation_id, available_at=available_at)
 
 
 CLOCK_TASK: Final = "conversation.clock"
@@ -52,7 +55,7 @@ CLOCK_TASK: Final = "conversation.clock"
 
 def timer_task(conversation_id: ConversationId) -> Task:
     """Build the task that the sweep enqueues when a conversation's timer is due."""
-    return Task(queue=Queue.CRM_TASKS, kind=CLOCK_TASK, key=str(conversation_id))
+    return _task(CLOCK_TASK, conversation_id)
 
 
 MODEL_CHECK_TASK: Final = "model.check"
@@ -60,7 +63,7 @@ MODEL_CHECK_TASK: Final = "model.check"
 
 def model_check_task(role: str) -> Task:
     """Build the task that the sweep enqueues when the check of a shop's model is due."""
-    return Task(queue=Queue.CRM_TASKS, kind=MODEL_CHECK_TASK, key=role)
+    return _task(MODEL_CHECK_TASK, role)
 
 
 LIST_READING_TASK: Final = "import.read"
@@ -68,14 +71,14 @@ LIST_READING_TASK: Final = "import.read"
 
 def list_reading_task(run_id: UUID) -> Task:
     """Build the task that reads an uploaded price list."""
-    return Task(queue=Queue.CRM_TASKS, kind=LIST_READING_TASK, key=str(run_id))
+    return _task(LIST_READING_TASK, run_id)
 
 
 FORGET_TASK: Final = "conversation.forget"
 
 
 def forget_task(conversation_id: ConversationId) -> Task:
-    return Task(queue=Queue.CRM_TASKS, kind=FORGET_TASK, key=str(conversation_id), priority=-1)
+    return _task(FORGET_TASK, conversation_id, priority=-1)
 
 
 UNCACHE_TASK: Final = "conversation.uncache"
@@ -84,14 +87,14 @@ UNCACHE_TASK: Final = "conversation.uncache"
 async def uncache(uow: UnitOfWork, deleted: Conversation) -> None:
     """Have a deleted conversation's history removed from the cache, after the commit."""
     if deleted.lease_epoch:  # only a turn caches it
-        await uow.tx.enqueue(Task(queue=Queue.CRM_TASKS, kind=UNCACHE_TASK, key=str(deleted.id)))
+        await uow.tx.enqueue(_task(UNCACHE_TASK, deleted.id))
 
 
 REVIEW_TASK: Final = "conversation.review"
 
 
 def review_task(conversation_id: ConversationId) -> Task:
-    return Task(queue=Queue.CRM_TASKS, kind=REVIEW_TASK, key=str(conversation_id), priority=-1)
+    return _task(REVIEW_TASK, conversation_id, priority=-1)
 
 
 READING_TASK: Final = "conversation.reading"
@@ -112,10 +115,9 @@ def reading_task(
     A reading that somebody waits for goes before those that are merely due, in every shop. One
     that ``is_requested`` also passes them in the line for the model.
     """
-    return Task(
-        queue=Queue.CRM_TASKS,
-        kind=READING_TASK,
-        key=str(conversation_id),
+    return _task(
+        READING_TASK,
+        conversation_id,
         payload={
             "must_reply": must_reply,
             "drafts_reply": drafts_reply,
@@ -141,33 +143,33 @@ async def schedule_download(
     It has high priority because WAHA keeps files only for minutes.
     """
     if "media" in content or QUOTED_MEDIA in content:
-        task = Task(queue=Queue.CRM_TASKS, kind=MEDIA_TASK, key=str(message_id), priority=5)
+        task = _task(MEDIA_TASK, message_id, priority=5)
         await uow.tx.enqueue(task)
 
 
 async def schedule_transcription(uow: UnitOfWork, message_id: MessageId) -> None:
     """Mark a downloaded voice note as being transcribed, and enqueue the task that does it."""
     await uow.messages.save_transcript(message_id, {"pending": True})
-    task = Task(queue=Queue.CRM_TASKS, kind=TRANSCRIPTION_TASK, key=str(message_id), priority=5)
+    task = _task(TRANSCRIPTION_TASK, message_id, priority=5)
     await uow.tx.enqueue(task)
 
 
 async def schedule_matching(uow: UnitOfWork, message_id: MessageId) -> None:
     """Mark a message's image as being compared with the catalogue, and enqueue that task."""
     await uow.messages.add_content(message_id, {SHOWS: {"pending": True}})
-    await uow.tx.enqueue(Task(queue=Queue.CRM_TASKS, kind=MATCH_TASK, key=str(message_id)))
+    await uow.tx.enqueue(_task(MATCH_TASK, message_id))
 
 
 def removal_task(path: str) -> Task:
     """Build the idempotent task that deletes an attachment which nothing references any more."""
-    return Task(queue=Queue.CRM_TASKS, kind=REMOVAL_TASK, key=path, priority=-1)
+    return _task(REMOVAL_TASK, path, priority=-1)
 
 
 REPAIR_TASK: Final = "channel.repair"
 
 
 def repair_task(channel_id: ChannelId, *, delay: timedelta = timedelta(0)) -> Task:
-    return Task(queue=Queue.CRM_TASKS, kind=REPAIR_TASK, key=str(channel_id), delay=delay)
+    return _task(REPAIR_TASK, channel_id, delay=delay)
 
 
 EARLIER_TASK: Final = "conversation.earlier"
@@ -175,20 +177,14 @@ EARLIER_TASK: Final = "conversation.earlier"
 
 def earlier_task(conversation_id: ConversationId, at: datetime | None = None) -> Task:
     """Build the task that loads a chat's earlier messages: now for its first turn, or ``at``."""
-    return Task(
-        queue=Queue.CRM_TASKS,
-        kind=EARLIER_TASK,
-        key=str(conversation_id),
-        available_at=at,
-        priority=-1 if at else 0,
-    )
+    return _task(EARLIER_TASK, conversation_id, available_at=at, priority=-1 if at else 0)
 
 
 SESSION_CHECK_TASK: Final = "session.check"
 
 
 def session_check_task(channel_id: ChannelId, *, delay: timedelta = timedelta(0)) -> Task:
-    return Task(queue=Queue.CRM_TASKS, kind=SESSION_CHECK_TASK, key=str(channel_id), delay=delay)
+    return _task(SESSION_CHECK_TASK, channel_id, delay=delay)
 
 
 EXPIRE_TASK: Final = "order.expire"
@@ -210,15 +206,11 @@ class ExpiringOrder(Protocol):
 
 
 def expiry_task(order: ExpiringOrder) -> Task:
-    return Task(
-        queue=Queue.CRM_TASKS, kind=EXPIRE_TASK, key=str(order.id), available_at=order.expires_at
-    )
+    return _task(EXPIRE_TASK, order.id, available_at=order.expires_at)
 
 
 def follow_up_task(conversation_id: UUID) -> Task:
-    return Task(
-        queue=Queue.CRM_TASKS, kind=FOLLOW_UP_TASK, key=str(conversation_id), delay=FOLLOW_UP_DELAY
-    )
+    return _task(FOLLOW_UP_TASK, conversation_id, delay=FOLLOW_UP_DELAY)
 
 
 DEAL_TASK: Final = "order.deal"
@@ -226,7 +218,7 @@ DEAL_TASK: Final = "order.deal"
 
 def deal_task(order_id: UUID) -> Task:
     """Build the task that tells staff of a basket's deal, or its customer of the price."""
-    return Task(queue=Queue.CRM_TASKS, kind=DEAL_TASK, key=str(order_id))
+    return _task(DEAL_TASK, order_id)
 
 
 def deal_follow_up(event: OrderEvent) -> Task:
@@ -238,10 +230,9 @@ def notification_task(
 ) -> Task:
     """Build the task. One that is due now is news of the current request, whose undo drops it."""
     activity_id = current_actor().request_id if at is None else None
-    return Task(
-        queue=Queue.CRM_TASKS,
-        kind=NOTIFICATION_TASK,
-        key=f"{occasion} {order_id}",
+    return _task(
+        NOTIFICATION_TASK,
+        f"{occasion} {order_id}",
         payload={"activity_id": str(activity_id)} if activity_id else {},
         available_at=at,
     )
@@ -325,17 +316,17 @@ RECONCILE_TASK: Final = "payments.reconcile"
 
 def check_task(payment_id: UUID, at: datetime | None = None) -> Task:
     """Build the task that checks a payment with its provider, now or at ``at``."""
-    return Task(queue=Queue.CRM_TASKS, kind=CHECK_TASK, key=str(payment_id), available_at=at)
+    return _task(CHECK_TASK, payment_id, available_at=at)
 
 
 def instructions_task(order_id: UUID) -> Task:
     """Build the task that tells a customer how to pay once the provider's outage is over."""
-    return Task(queue=Queue.CRM_TASKS, kind=INSTRUCTIONS_TASK, key=str(order_id))
+    return _task(INSTRUCTIONS_TASK, order_id)
 
 
 def reconcile_task(day: date) -> Task:
     """Build the task that reconciles one day's payments with their providers."""
-    return Task(queue=Queue.CRM_TASKS, kind=RECONCILE_TASK, key=day.isoformat())
+    return _task(RECONCILE_TASK, day.isoformat())
 
 
 BANK_MATCH_TASK: Final = "bank_lines.match"
@@ -343,19 +334,17 @@ BANK_MATCH_TASK: Final = "bank_lines.match"
 
 def bank_match_task() -> Task:
     """Build the task that matches a shop's new bank lines, if their reading does not get to it."""
-    return Task(queue=Queue.CRM_TASKS, kind=BANK_MATCH_TASK, key="new", delay=timedelta(minutes=1))
+    return _task(BANK_MATCH_TASK, "new", delay=timedelta(minutes=1))
 
 
 def bank_candidates_task() -> Task:
     """Build the task that searches a shop's open credits again. Several orders share one."""
-    return Task(
-        queue=Queue.CRM_TASKS, kind=BANK_MATCH_TASK, key="candidates", delay=timedelta(seconds=10)
-    )
+    return _task(BANK_MATCH_TASK, "candidates", delay=timedelta(seconds=10))
 
 
 def qris_settlement_task() -> Task:
     """Build the task that matches a shop's QRIS settlements with its new receipts."""
-    return Task(queue=Queue.CRM_TASKS, kind=BANK_MATCH_TASK, key="qris")
+    return _task(BANK_MATCH_TASK, "qris")
 
 
 FEED_POLL_TASK: Final = "bank_feed.poll"
@@ -364,12 +353,12 @@ FEED_LINES_TASK: Final = "bank_feed.lines"
 
 def feed_poll_task() -> Task:
     """Build the task, one per shop, that fetches the lines of its bank feed."""
-    return Task(queue=Queue.CRM_TASKS, kind=FEED_POLL_TASK, key="all")
+    return _task(FEED_POLL_TASK, "all")
 
 
 def feed_lines_task(reading: Mapping[str, Any]) -> Task:
     """Build the task that stores the lines of a bank feed's webhook."""
-    return Task(queue=Queue.CRM_TASKS, kind=FEED_LINES_TASK, key=str(new_id()), payload=reading)
+    return _task(FEED_LINES_TASK, new_id(), payload=reading)
 
 
 SHIPMENT_TASK: Final = "shipment.sync"
@@ -377,7 +366,7 @@ SHIPMENT_TASK: Final = "shipment.sync"
 
 def shipment_task(shipment_id: UUID, at: datetime | None = None) -> Task:
     """Build the task that books, cancels or checks a shipment, now or at ``at``."""
-    return Task(queue=Queue.CRM_TASKS, kind=SHIPMENT_TASK, key=str(shipment_id), available_at=at)
+    return _task(SHIPMENT_TASK, shipment_id, available_at=at)
 
 
 TICKET_TASK: Final = "ticket.clock"
@@ -394,9 +383,7 @@ class TimedTicket(Protocol):
 
 
 def clock_task(ticket: TimedTicket) -> Task:
-    return Task(
-        queue=Queue.CRM_TASKS, kind=TICKET_TASK, key=str(ticket.id), available_at=ticket.next_at
-    )
+    return _task(TICKET_TASK, ticket.id, available_at=ticket.next_at)
 
 
 DUE_FOLLOW_UP_TASK: Final = "follow_up.due"
@@ -407,7 +394,7 @@ def due_follow_up_task(follow_up_id: UUID) -> Task:
 
     Build the task that the sweep enqueues when a follow-up is due or its product is back.
     """
-    return Task(queue=Queue.CRM_TASKS, kind=DUE_FOLLOW_UP_TASK, key=str(follow_up_id), priority=-1)
+    return _task(DUE_FOLLOW_UP_TASK, follow_up_id, priority=-1)
 
 
 BROADCAST_TASK: Final = "broadcast.advance"
@@ -415,13 +402,7 @@ BROADCAST_TASK: Final = "broadcast.advance"
 
 def broadcast_task(broadcast_id: BroadcastId, available_at: datetime | None = None) -> Task:
     """Build a broadcast's only task. Customers' messages and turns go before it."""
-    return Task(
-        queue=Queue.CRM_TASKS,
-        kind=BROADCAST_TASK,
-        key=str(broadcast_id),
-        available_at=available_at,
-        priority=-1,
-    )
+    return _task(BROADCAST_TASK, broadcast_id, available_at=available_at, priority=-1)
 
 
 READ_TASK: Final = "knowledge.read"
@@ -430,12 +411,12 @@ EMBED_TASK: Final = "search.embed"
 
 def read_task(entry_id: KnowledgeId) -> Task:
     """Build the task that extracts the text of an entry's file or page."""
-    return Task(queue=Queue.CRM_TASKS, kind=READ_TASK, key=str(entry_id), priority=-1)
+    return _task(READ_TASK, entry_id, priority=-1)
 
 
 def embed_task() -> Task:
     """Build the task, one per shop, that embeds whatever has no current embedding."""
-    return Task(queue=Queue.CRM_TASKS, kind=EMBED_TASK, key="all", priority=-1)
+    return _task(EMBED_TASK, "all", priority=-1)
 
 
 AI_TESTS_TASK: Final = "ai_tests.play"
@@ -443,7 +424,7 @@ AI_TESTS_TASK: Final = "ai_tests.play"
 
 def ai_tests_task() -> Task:
     """Build the task, one per shop, that plays the next test of its oldest unfinished run."""
-    return Task(queue=Queue.CRM_TASKS, kind=AI_TESTS_TASK, key="all", priority=-1)
+    return _task(AI_TESTS_TASK, "all", priority=-1)
 
 
 INDEX_IMAGES_TASK: Final = "catalogue.index_images"
@@ -451,7 +432,7 @@ INDEX_IMAGES_TASK: Final = "catalogue.index_images"
 
 def index_images_task() -> Task:
     """Build the task, one per shop, that keeps the features of its product photos current."""
-    return Task(queue=Queue.CRM_TASKS, kind=INDEX_IMAGES_TASK, key="all", priority=-1)
+    return _task(INDEX_IMAGES_TASK, "all", priority=-1)
 
 
 TEMPLATE_SYNC_TASK: Final = "whatsapp_templates.sync"
@@ -459,16 +440,14 @@ TEMPLATE_SYNC_TASK: Final = "whatsapp_templates.sync"
 
 def template_sync_task(channel_id: ChannelId, at: datetime | None = None) -> Task:
     """Build the task that fetches a number's templates, now or at ``at``."""
-    return Task(
-        queue=Queue.CRM_TASKS, kind=TEMPLATE_SYNC_TASK, key=str(channel_id), available_at=at
-    )
+    return _task(TEMPLATE_SYNC_TASK, channel_id, available_at=at)
 
 
 NUMBER_CHECK_TASK: Final = "channel.check"
 
 
 def number_check_task(channel_id: ChannelId) -> Task:
-    return Task(queue=Queue.CRM_TASKS, kind=NUMBER_CHECK_TASK, key=str(channel_id))
+    return _task(NUMBER_CHECK_TASK, channel_id)
 
 
 DISPATCH_ALERTS_TASK: Final = "alert.dispatch"
@@ -476,7 +455,7 @@ SEND_ALERT_TASK: Final = "alert.send"
 
 
 def dispatch_alerts_task() -> Task:
-    return Task(queue=Queue.CRM_TASKS, kind=DISPATCH_ALERTS_TASK, key="events")
+    return _task(DISPATCH_ALERTS_TASK, "events")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -512,7 +491,7 @@ class Alert:
         # An order's next correction replaces the alert that still waits.
         cause = f"corrected {self.subject_id}" if self.correction_id else event_id
         key = f"{cause} {self.device_id or self.member_id}"
-        return Task(queue=Queue.CRM_TASKS, kind=SEND_ALERT_TASK, key=key, payload=payload)
+        return _task(SEND_ALERT_TASK, key, payload=payload)
 
     @classmethod
     def of(cls, claim: Claim) -> Alert:
@@ -536,7 +515,7 @@ def email_task(email: Email, cipher: TenantCipher) -> Task:
     content = encode_json(asdict(email)).decode()
     ciphertext = cipher.encrypt(content, table="queue_messages", column="payload", row=key)
     payload = {"sealed": b64encode(ciphertext).decode()}
-    return Task(queue=Queue.CRM_TASKS, kind=EMAIL_TASK, key=str(key), payload=payload)
+    return _task(EMAIL_TASK, key, payload=payload)
 
 
 def email_of(claim: Claim, cipher: TenantCipher) -> Email:

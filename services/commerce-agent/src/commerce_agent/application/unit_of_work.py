@@ -86,6 +86,7 @@ from commerce_agent.domain.repositories.whatsapp_template_repository import (
 )
 from commerce_agent.domain.value_objects.ids import TurnId
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Claim
 from shared.persistence.unit_of_work import Transaction
 
 
@@ -175,6 +176,10 @@ class UnitOfWork(Protocol):
 
     async def commit(self, effect_done: ToolResultStep | None = None) -> None:
         """Commit the changes with their events and tasks, and with an effect's journal step."""
+        ...
+
+    async def commit_task(self, claim: Claim) -> None:
+        """Commit, and finish this task in the same transaction. Raises `ClaimLost`."""
         ...
 
     async def commit_step(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:

@@ -7,7 +7,10 @@ from uuid import UUID
 
 from commerce_agent.application.agent_tools.context import as_result
 from commerce_agent.application.ports.turns.actions import CallOutcome
-from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
+from commerce_agent.application.ports.turns.shop_agent import (
+    EffectKey,
+    result_step_for,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.label import (
     AppliedBy,
@@ -171,7 +174,7 @@ class LabelService:
                     "unknown": [name for name in names if _key(name) not in known],
                 }
             )
-            await uow.commit(_tool_result(effect, result, CallOutcome.done_if(known)))
+            await uow.commit(result_step_for(effect, result, CallOutcome.done_if(known)))
         return result
 
     async def unlabel_by_ai(
@@ -204,7 +207,7 @@ class LabelService:
                     uow, LabelAssignment(conversation_id, label.id), AppliedBy.AI
                 )
             result = as_result({"removed": removed})
-            await uow.commit(_tool_result(effect, result, CallOutcome.done_if(removed)))
+            await uow.commit(result_step_for(effect, result, CallOutcome.done_if(removed)))
         return result
 
 
@@ -252,11 +255,3 @@ async def _record_unlabelled(uow: UnitOfWork, assignment: LabelAssignment, actor
 
 def _key(name: str) -> str:
     return " ".join(name.split()).casefold()
-
-
-def _tool_result(
-    effect: EffectKey | None, result: str, outcome: CallOutcome
-) -> ToolResultStep | None:
-    if effect is None:
-        return None
-    return ToolResultStep(request=effect.request, result=result, outcome=outcome)

@@ -198,8 +198,7 @@ class WhatsAppTemplateService:
         except (MetaRefused, MetaUnavailable, Conflict) as error:
             log.warning("templates_not_synced", channel_id=claim.key, reason=error.code)
         async with self.uow(claim.tenant_id) as uow:
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def _load(
         self, tenant_id: TenantId, channel_id: ChannelId

@@ -181,8 +181,7 @@ class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBo
         self._take_back(WriteOffKind.WAIVED, waived, at, actor)
         self._record(
             OrderCorrected(
-                **self._event_fields(at),
-                number=self.number or "",
+                **self._numbered_fields(at),
                 amount=self.total.amount,
                 previous_amount=previous.amount,
                 changes=changes,
@@ -221,9 +220,7 @@ class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBo
             since = self.requested.at if self.requested and is_same_kind else at
             self.requested = RequestedCorrection(request=request, at=since)
             self._record(
-                OrderCorrectionRequested(
-                    **self._event_fields(at), number=self.number or "", cancels=request.cancels
-                )
+                OrderCorrectionRequested(**self._numbered_fields(at), cancels=request.cancels)
             )
 
     def approve_request(self) -> None:
@@ -237,9 +234,7 @@ class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBo
     def decline_request(self, reason: str, *, actor: str, at: datetime) -> None:
         """Raises `NoRequestWaiting`."""
         self._decide_request(RequestStatus.DECLINED, reason)
-        self._record(
-            OrderCorrectionDeclined(**self._event_fields(at), number=self.number or "", actor=actor)
-        )
+        self._record(OrderCorrectionDeclined(**self._numbered_fields(at), actor=actor))
 
     def reopen_request(self, decision: RequestStatus) -> bool:
         """Undo a decision on the request, unless another has come. Returns whether it did."""

@@ -7,34 +7,29 @@ from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.events import DomainEvent
 
 
-class CustomerCreated(DomainEvent):
+class CustomerEvent(DomainEvent):
+    customer_id: CustomerId
+
+
+class CustomerCreated(CustomerEvent):
     name = "customer.created"
 
-    customer_id: CustomerId
 
-
-class CustomerUpdated(DomainEvent):
+class CustomerUpdated(CustomerEvent):
     name = "customer.updated"
 
-    customer_id: CustomerId
     fields: tuple[str, ...]
 
 
-class CustomerForgotten(DomainEvent):
+class CustomerForgotten(CustomerEvent):
     """The customer's personal data was erased. Subscribers should delete their copies."""
 
     name = "customer.forgotten"
 
-    customer_id: CustomerId
 
-
-class CustomerOptedOut(DomainEvent):
+class CustomerOptedOut(CustomerEvent):
     name = "customer.opted_out"
 
-    customer_id: CustomerId
 
-
-class CustomerOptedIn(DomainEvent):
+class CustomerOptedIn(CustomerEvent):
     name = "customer.opted_in"
-
-    customer_id: CustomerId

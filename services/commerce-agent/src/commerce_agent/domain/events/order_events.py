@@ -70,10 +70,15 @@ class OrderDealDecided(OrderEvent):
     actor: str
 
 
-class OrderConfirmed(OrderEvent):
-    name = "order.confirmed"
+class PlacedOrderEvent(OrderEvent):
+    """An event of an order that has its number."""
 
     number: str
+
+
+class OrderConfirmed(PlacedOrderEvent):
+    name = "order.confirmed"
+
     amount: int
     currency: str
     expires_at: datetime
@@ -90,10 +95,9 @@ class OrderHoldExtended(OrderEvent):
     expires_at: datetime
 
 
-class OrderPaid(OrderEvent):
+class OrderPaid(PlacedOrderEvent):
     name = "order.paid"
 
-    number: str
     amount: int
     currency: str
     is_correction: bool = False
@@ -101,12 +105,11 @@ class OrderPaid(OrderEvent):
     at_counter: bool = False
 
 
-class OrderPartPaid(OrderEvent):
+class OrderPartPaid(PlacedOrderEvent):
     """``amount`` was applied to the order, and ``amount_due`` is still to pay."""
 
     name = "order.part_paid"
 
-    number: str
     amount: int
     amount_due: int
     currency: str
@@ -114,53 +117,48 @@ class OrderPartPaid(OrderEvent):
     """The shop held the money already, as in an exchange or a correction."""
 
 
-class OrderRestRequested(OrderEvent):
+class OrderRestRequested(PlacedOrderEvent):
     """The customer is asked for the rest. ``actor`` is empty if staff did not ask."""
 
     name = "order.rest_requested"
 
-    number: str
     actor: str
 
 
-class OrderRestOverdue(OrderEvent):
+class OrderRestOverdue(PlacedOrderEvent):
     """The day on which ``amount_due`` was due is over."""
 
     name = "order.rest_overdue"
 
-    number: str
     amount_due: int
     currency: str
 
 
-class OrderCreditGranted(OrderEvent):
+class OrderCreditGranted(PlacedOrderEvent):
     """Staff let the goods leave before they are paid, or moved the due date."""
 
     name = "order.credit_granted"
 
-    number: str
     due_at: datetime
     actor: str
 
 
-class OrderWrittenOff(OrderEvent):
+class OrderWrittenOff(PlacedOrderEvent):
     """Staff gave up a part of the total; ``kind`` is a `WriteOffKind`."""
 
     name = "order.written_off"
 
-    number: str
     kind: str
     amount: int
     currency: str
     actor: str
 
 
-class OrderCorrected(OrderEvent):
+class OrderCorrected(PlacedOrderEvent):
     """A placed order was corrected. Its total went from ``previous_amount`` to ``amount``."""
 
     name = "order.corrected"
 
-    number: str
     amount: int
     previous_amount: int
     currency: str
@@ -170,24 +168,20 @@ class OrderCorrected(OrderEvent):
     """Each value's ``field``, ``old`` and ``new``. Personal, so webhooks leave it out."""
 
 
-class OrderCorrectionRequested(OrderEvent):
+class OrderCorrectionRequested(PlacedOrderEvent):
     name = "order.correction_requested"
 
-    number: str
     cancels: bool = False
 
 
-class OrderCorrectionDeclined(OrderEvent):
+class OrderCorrectionDeclined(PlacedOrderEvent):
     name = "order.correction_declined"
 
-    number: str
     actor: str
 
 
-class OrderExpired(OrderEvent):
+class OrderExpired(PlacedOrderEvent):
     name = "order.expired"
-
-    number: str
 
 
 class OrderCancelled(OrderEvent):
@@ -197,36 +191,31 @@ class OrderCancelled(OrderEvent):
     reason: str
 
 
-class OrderPrepared(OrderEvent):
+class OrderPrepared(PlacedOrderEvent):
     """The shop started processing the order."""
 
     name = "order.processing"
 
-    number: str
 
-
-class OrderShipped(OrderEvent):
+class OrderShipped(PlacedOrderEvent):
     name = "order.shipped"
 
-    number: str
     tracking: str
 
 
-class OrderTrackingSet(OrderEvent):
+class OrderTrackingSet(PlacedOrderEvent):
     """The tracking number was added, corrected or removed, other than by shipping the order."""
 
     name = "order.tracking_set"
 
-    number: str
     is_shipped: bool
     changes: tuple[dict[str, Any], ...] = ()
     """As in `OrderCorrected`, if the order had a tracking number before."""
 
 
-class OrderDelivered(OrderEvent):
+class OrderDelivered(PlacedOrderEvent):
     name = "order.delivered"
 
-    number: str
     at_counter: bool = False
 
 
@@ -234,69 +223,58 @@ class OrderDeliveredSilently(OrderDelivered):
     """A delivery that causes no message. It is a subclass, because a field would be published."""
 
 
-class OrderRefunded(OrderEvent):
+class OrderRefunded(PlacedOrderEvent):
     name = "order.refunded"
 
-    number: str
     amount: int
     currency: str
 
 
-class OrderResumed(OrderEvent):
+class OrderResumed(PlacedOrderEvent):
     """The refund that had ended the order was reversed, so it is paid again."""
 
     name = "order.resumed"
 
-    number: str
 
-
-class OrderRestored(OrderEvent):
+class OrderRestored(PlacedOrderEvent):
     """An undo took a step back, such as a hand-over, a waiver or a cancellation."""
 
     name = "order.restored"
 
-    number: str
     actor: str
 
 
-class OrderReversed(OrderEvent):
+class OrderReversed(PlacedOrderEvent):
     """The provider reversed the order's payment."""
 
     name = "order.reversed"
 
-    number: str
     amount: int
     currency: str
 
 
-class OrderReopened(OrderEvent):
+class OrderReopened(PlacedOrderEvent):
     """The order's recorded payment was reversed, and it waits for payment again."""
 
     name = "order.reopened"
 
-    number: str
     expires_at: datetime | None
     """``None`` if the order no longer expires."""
 
 
-class OrderReturned(OrderEvent):
+class OrderReturned(PlacedOrderEvent):
     """An unpaid parcel was refused or not collected, and is back in stock."""
 
     name = "order.returned"
 
-    number: str
 
-
-class OrderProofReceived(OrderEvent):
+class OrderProofReceived(PlacedOrderEvent):
     """The customer sent a payment proof, which staff have to check."""
 
     name = "order.proof_received"
 
-    number: str
 
-
-class OrderProofRejected(OrderEvent):
+class OrderProofRejected(PlacedOrderEvent):
     name = "order.proof_rejected"
 
-    number: str
     actor: str

@@ -5,84 +5,71 @@ from shared.kernel.events import DomainEvent
 from shared.kernel.exact import Exact
 
 
-class ProductCreated(DomainEvent):
+class ProductEvent(DomainEvent):
+    product_id: ProductId
+
+
+class ProductCreated(ProductEvent):
     name = "product.created"
 
-    product_id: ProductId
 
-
-class ProductUpdated(DomainEvent):
+class ProductUpdated(ProductEvent):
     name = "product.updated"
 
-    product_id: ProductId
     fields: tuple[str, ...]
 
 
-class ProductRetired(DomainEvent):
+class ProductRetired(ProductEvent):
     name = "product.retired"
 
-    product_id: ProductId
 
-
-class ProductRestored(DomainEvent):
+class ProductRestored(ProductEvent):
     name = "product.restored"
 
-    product_id: ProductId
 
-
-class ProductDeleted(DomainEvent):
+class ProductDeleted(ProductEvent):
     name = "product.deleted"
 
-    product_id: ProductId
+
+class VariantEvent(ProductEvent):
+    variant_id: VariantId
 
 
-class VariantAdded(DomainEvent):
+class VariantAdded(VariantEvent):
     name = "variant.added"
 
-    product_id: ProductId
-    variant_id: VariantId
     sku: str
 
 
-class VariantDeleted(DomainEvent):
+class VariantDeleted(VariantEvent):
     name = "variant.deleted"
 
-    product_id: ProductId
-    variant_id: VariantId
     sku: str
 
 
-class VariantUpdated(DomainEvent):
+class VariantUpdated(VariantEvent):
     name = "variant.updated"
 
-    product_id: ProductId
-    variant_id: VariantId
     fields: tuple[str, ...]
 
 
-class PriceChanged(DomainEvent):
+class PriceChanged(VariantEvent):
     name = "variant.price_changed"
 
-    product_id: ProductId
-    variant_id: VariantId
     amount: Exact
     currency: str
 
 
-class StockSet(DomainEvent):
+class StockSet(VariantEvent):
     name = "variant.stock_set"
 
-    product_id: ProductId
-    variant_id: VariantId
     on_hand: Exact
 
 
-class StockLow(DomainEvent):
+class StockLow(VariantEvent):
     """The available units fell from above the low-stock limit to it or below."""
 
     name = "variant.stock_low"
 
-    product_id: ProductId
-    variant_id: VariantId
     available: Exact
     limit: Exact

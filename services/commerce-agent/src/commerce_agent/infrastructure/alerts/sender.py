@@ -303,11 +303,7 @@ async def _write(
         reason=alert.reason,
         is_packed=is_packed,
     )
-    if is_test:
-        title = f"{TEST_MARK[member.language]} {title}"
-    return Notification(
-        title=title, body=f"{member.shop}: {body}", url=url, lang=member.language, tag=tag
-    )
+    return _notification(member, title, body, url=url, tag=tag, is_test=is_test)
 
 
 async def _write_of_correction(
@@ -329,12 +325,8 @@ async def _write_of_correction(
         title, body = write(
             payment="cash" if order.awaits_cash and not order.awaits_deposit else "unpaid"
         )
-    if order.is_test:
-        title = f"{TEST_MARK[member.language]} {title}"
     url = f"/console/orders/{order_id}"
-    return Notification(
-        title=title, body=f"{member.shop}: {body}", url=url, lang=member.language, tag=tag
-    )
+    return _notification(member, title, body, url=url, tag=tag, is_test=order.is_test)
 
 
 async def _write_of_work(
@@ -363,11 +355,15 @@ async def _write_of_work(
             body = await _ticket_subject(tx, first.id, member.language)
     if work.is_overdue:
         title = f"{OVERDUE_MARK[member.language]} {title}"
-    if first.is_test:
-        title = f"{TEST_MARK[member.language]} {title}"
-    return Notification(
-        title=title, body=f"{member.shop}: {body}", url=url, lang=member.language, tag=tag
-    )
+    return _notification(member, title, body, url=url, tag=tag, is_test=first.is_test)
+
+
+def _notification(
+    member: Recipient, title: str, body: str, *, url: str, tag: str, is_test: bool
+) -> Notification:
+    title = f"{TEST_MARK[member.language]} {title}" if is_test else title
+    body = f"{member.shop}: {body}"
+    return Notification(title=title, body=body, url=url, lang=member.language, tag=tag)
 
 
 async def _ticket_subject(tx: Transaction, ticket_id: UUID, language: Language) -> str:

@@ -31,8 +31,8 @@ from commerce_agent.application.ports.imports.import_store import (
     ImportState,
 )
 from commerce_agent.application.tasks import list_reading_task
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.metadata import tenant_table, timestamp_column
 from shared.persistence.unit_of_work import Transaction
 
@@ -56,11 +56,8 @@ _INTERRUPTED = ImportFailure("import_interrupted", "The import was interrupted. 
 _NOW = func.platform_now(type_=import_runs.c.updated_at.type)
 
 
-class SqlImportStore:
+class SqlImportStore(SqlQueries):
     """SQL implementation of `ImportStore`."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def add(self, run: ImportRun, file: bytes, images: Sequence[bytes] = ()) -> None:
         row = {
@@ -80,8 +77,7 @@ class SqlImportStore:
         query = select(import_runs.c.run, _NOW - import_runs.c.updated_at).filter_by(
             tenant_id=tenant_id, id=run_id
         )
-        async with Transaction(self._database, tenant_id) as tx:
-            row = (await tx.connection.execute(query)).one_or_none()
+        row = (await self._execute(tenant_id, query)).one_or_none()
         if row is None:
             raise ImportNotFound
         stored, silence = row
@@ -130,8 +126,7 @@ class SqlImportStore:
         query = select(column).where(
             import_runs.c.tenant_id == run.tenant_id, import_runs.c.id == run.id
         )
-        async with Transaction(self._database, run.tenant_id) as tx:
-            return (await tx.connection.execute(query)).scalar_one_or_none()
+        return (await self._execute(run.tenant_id, query)).scalar_one_or_none()
 
     async def _update(self, run: ImportRun, **upload: object) -> None:
         columns = _columns(run) | upload

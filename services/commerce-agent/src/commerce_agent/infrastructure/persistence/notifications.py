@@ -1,35 +1,25 @@
 """SQL storage for a shop's custom notification templates."""
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
-from sqlalchemy import ColumnElement, delete, select
+from sqlalchemy import select
 from sqlalchemy.dialects.postgresql import insert as upsert
 
 from commerce_agent.application.ports.notifications import NotificationTemplate
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.tables import notice_templates
+from shared.persistence.mapping import from_row
 
 
 class SqlNotificationTemplateStore(TenantStore):
     """SQL implementation of `NotificationTemplateStore`."""
 
     async def find(self, occasion: NotificationKind, language: str) -> NotificationTemplate | None:
-        row = (
-            (
-                await self._connection.execute(
-                    select(notice_templates).where(*self._key(occasion, language))
-                )
-            )
-            .mappings()
-            .one_or_none()
-        )
-        return None if row is None else _to_template(row)
+        return next(iter(await self._select(occasion=occasion.value, language=language)), None)
 
     async def all(self) -> Sequence[NotificationTemplate]:
-        query = select(notice_templates).where(notice_templates.c.tenant_id == self._tenant_id)
-        return [_to_template(row) for row in (await self._connection.execute(query)).mappings()]
+        return await self._select()
 
     async def put(self, template: NotificationTemplate) -> None:
         values = {"text": template.text, "is_sent": template.is_sent}
@@ -41,22 +31,9 @@ class SqlNotificationTemplateStore(TenantStore):
         )
 
     async def remove(self, occasion: NotificationKind, language: str) -> None:
-        await self._connection.execute(
-            delete(notice_templates).where(*self._key(occasion, language))
-        )
+        await self._delete_rows(notice_templates, occasion=occasion.value, language=language)
 
-    def _key(self, occasion: NotificationKind, language: str) -> tuple[ColumnElement[bool], ...]:
-        return (
-            notice_templates.c.tenant_id == self._tenant_id,
-            notice_templates.c.occasion == occasion.value,
-            notice_templates.c.language == language,
-        )
-
-
-def _to_template(row: Mapping[Any, Any]) -> NotificationTemplate:
-    return NotificationTemplate(
-        occasion=NotificationKind(row["occasion"]),
-        language=row["language"],
-        text=row["text"],
-        is_sent=row["is_sent"],
-    )
+    async def _select(self, **key: str) -> list[NotificationTemplate]:
+        query = select(notice_templates).filter_by(tenant_id=self._tenant_id, **key)
+        rows = (await self._connection.execute(query)).mappings()
+        return [from_row(NotificationTemplate, row, is_usual=False) for row in rows]

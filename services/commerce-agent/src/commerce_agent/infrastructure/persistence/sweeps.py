@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Final, TypeAlias
 from uuid import UUID
 
-from sqlalchemy import Executable, Row, text
+from sqlalchemy import Executable, Row, TextClause, text
 
 from commerce_agent.application.ports.imports.import_store import LIFETIME as IMPORT_LIFETIME
 from commerce_agent.application.services.reports.lost_sales import QUIET_TIME
@@ -74,6 +74,16 @@ def _has_no_task(row: str, kind: str, key: str = "", *, queue: str = "crm_tasks"
         AND q.kind = {kind} AND q.key = {key or f"{row}.id::text"})"""
 
 
+def _overdue(table: str, due: str, kind: str, *, only: str = "true") -> TextClause:
+    """Build the query for the rows that have no task, well after the time in the column ``due``."""
+    return text(f"""
+    SELECT r.tenant_id, r.id, r.{due} FROM {table} r
+    WHERE {only} AND r.{due} < platform_now() - interval '30 seconds'
+      AND {_has_no_task("r", f"'{kind}'")}
+    ORDER BY r.tenant_id, r.{due} LIMIT :max_rows
+    """)
+
+
 _INBOX = text(
     f"""
     SELECT i.tenant_id, i.id, i.source FROM inbox_events i JOIN tenants t ON t.id = i.tenant_id
@@ -109,22 +119,10 @@ _CALLBACKS = text(
     ORDER BY d.tenant_id, d.next_at LIMIT :max_rows
     """
 )
-_EXPIRED_RESERVATIONS = text(
-    f"""
-    SELECT o.tenant_id, o.id, o.expires_at FROM orders o
-    WHERE o.status = 'confirmed' AND o.expires_at < platform_now() - interval '30 seconds'
-      AND {_has_no_task("o", "'order.expire'")}
-    ORDER BY o.tenant_id, o.expires_at LIMIT :max_rows
-    """
+_EXPIRED_RESERVATIONS = _overdue(
+    "orders", "expires_at", "order.expire", only="status = 'confirmed'"
 )
-_PAYMENTS = text(
-    f"""
-    SELECT p.tenant_id, p.id FROM payments p
-    WHERE p.check_at < platform_now() - interval '30 seconds'
-      AND {_has_no_task("p", "'payment.check'")}
-    ORDER BY p.tenant_id, p.check_at LIMIT :max_rows
-    """
-)
+_PAYMENTS = _overdue("payments", "check_at", "payment.check")
 _UNSEARCHED_CREDITS = text(
     f"""
     SELECT DISTINCT tenant_id FROM bank_lines
@@ -133,22 +131,8 @@ _UNSEARCHED_CREDITS = text(
     ORDER BY tenant_id LIMIT :max_rows
     """
 )
-_SHIPMENTS = text(
-    f"""
-    SELECT s.tenant_id, s.id FROM shipments s
-    WHERE s.check_at < platform_now() - interval '30 seconds'
-      AND {_has_no_task("s", "'shipment.sync'")}
-    ORDER BY s.tenant_id, s.check_at LIMIT :max_rows
-    """
-)
-_TICKETS = text(
-    f"""
-    SELECT t.tenant_id, t.id, t.next_at FROM tickets t
-    WHERE t.next_at < platform_now() - interval '30 seconds'
-      AND {_has_no_task("t", "'ticket.clock'")}
-    ORDER BY t.tenant_id, t.next_at LIMIT :max_rows
-    """
-)
+_SHIPMENTS = _overdue("shipments", "check_at", "shipment.sync")
+_TICKETS = _overdue("tickets", "next_at", "ticket.clock")
 _CONVERSATION_TIMERS = text(
     f"""
     SELECT c.tenant_id, c.id FROM conversations c
@@ -197,14 +181,7 @@ _DUE_FOLLOW_UPS = text(
     ORDER BY f.due_at LIMIT :max_rows
     """
 )
-_BROADCASTS = text(
-    f"""
-    SELECT b.tenant_id, b.id FROM broadcasts b
-    WHERE b.next_at < platform_now() - interval '30 seconds'
-      AND {_has_no_task("b", "'broadcast.advance'")}
-    ORDER BY b.tenant_id, b.next_at LIMIT :max_rows
-    """
-)
+_BROADCASTS = _overdue("broadcasts", "next_at", "broadcast.advance")
 _DUE_MODELS = text(
     f"""
     SELECT m.tenant_id, m.role FROM (

@@ -117,6 +117,7 @@ from commerce_agent.infrastructure.persistence.whatsapp_templates import (
     SqlWhatsAppTemplateRepository,
 )
 from shared.kernel.ids import TenantId
+from shared.kernel.tasks import Claim
 from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction
 
@@ -271,6 +272,10 @@ class SqlUnitOfWork(UnitOfWork):
             await self._journal(self._effect, effect_done)
         await self.flush()
         await self.tx.commit()
+
+    async def commit_task(self, claim: Claim) -> None:
+        self.tx.finish_with_commit(claim)
+        await self.commit()
 
     async def commit_step(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
         return await commit_step(self.tx.database, self.tx.tenant_id, turn_id, entry, lease)

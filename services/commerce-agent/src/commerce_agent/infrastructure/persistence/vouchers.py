@@ -3,6 +3,7 @@
 from collections.abc import Collection
 from datetime import datetime
 from typing import Any
+from uuid import UUID
 from zlib import crc32
 
 from sqlalchemy import (
@@ -111,7 +112,7 @@ class SqlVoucherRepository(OneRowRepository[Voucher]):
         },
     )
 
-    async def find(self, voucher_id: VoucherId) -> Voucher | None:
+    async def find(self, voucher_id: UUID) -> Voucher | None:
         return await self._first(vouchers.c.id == voucher_id)
 
     async def find_by_code(self, code: str) -> Voucher | None:

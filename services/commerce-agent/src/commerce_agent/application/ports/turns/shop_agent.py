@@ -367,6 +367,15 @@ def journal_step_for[T](effect: Effect[T] | None, outcome: T) -> ToolResultStep 
     return None if effect is None else effect.to_result(outcome)
 
 
+def result_step_for(
+    effect: EffectKey | None, result: str, outcome: CallOutcome = CallOutcome.DONE
+) -> ToolResultStep | None:
+    """Build the journal step of a tool whose service writes its result."""
+    if effect is None:
+        return None
+    return ToolResultStep(request=effect.request, result=result, outcome=outcome)
+
+
 class EffectAlreadyApplied(Exception):
     """The effect was committed before. ``done`` is its journal step."""
 

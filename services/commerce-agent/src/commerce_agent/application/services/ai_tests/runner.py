@@ -34,8 +34,7 @@ class AiTestRunner:
         async with self.service.uow(claim.tenant_id) as uow:
             if run:
                 await uow.tx.enqueue(ai_tests_task())
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def _play(self, tenant: Tenant, run: AiTestRun, result: AiTestResult) -> None:
         shop = (tenant.profile, tenant.llm_config_name)

@@ -71,8 +71,7 @@ class FeedPolling:
                     await end_feed_wait(uow, feed, at=at)
                     feed.record_poll(accounts, at=at)
                 await uow.bank_feeds.save(feed)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def _poll(self, tenant: Tenant, feed: BankFeed) -> list[FeedAccount]:
         token = FeedCredentials.of(tenant, self.keys).token(feed)

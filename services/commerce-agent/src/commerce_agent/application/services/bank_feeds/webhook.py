@@ -63,5 +63,4 @@ class FeedWebhook:
         """Store and match a webhook's lines. Raises `ClaimLost`."""
         await self.lines.add(claim.tenant_id, _READING.validate_python(claim.payload))
         async with self.uow(claim.tenant_id) as uow:
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)

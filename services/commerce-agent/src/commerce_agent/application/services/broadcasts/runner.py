@@ -78,8 +78,7 @@ class BroadcastRunner:
                 await self._step(uow, broadcast, now)
             if broadcast.next_at is not None:
                 await uow.tx.enqueue(broadcast_task(broadcast.id, broadcast.next_at))
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """Pause a broadcast whose step keeps failing, so that staff see it."""

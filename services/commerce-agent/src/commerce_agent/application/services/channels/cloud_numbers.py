@@ -150,8 +150,7 @@ class NumberMonitor:
             current = await uow.channels.get(channel.id)
             if result is not None and current.version == channel.version:
                 _apply(current, result, asked_at)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
 
 def _apply(channel: Channel, result: NumberCheck, now: datetime) -> None:

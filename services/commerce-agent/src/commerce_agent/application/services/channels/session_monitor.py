@@ -59,8 +59,7 @@ class SessionMonitor:
                         await self._look_after(tenant, channel, server)
 
         async with self.uow(claim.tenant_id) as uow:
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def _look_after(self, tenant: Tenant, channel: Channel, server: ChannelServer) -> None:
         if _is_in_use(tenant, channel):

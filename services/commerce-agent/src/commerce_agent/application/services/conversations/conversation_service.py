@@ -7,7 +7,10 @@ from typing import Any, Final
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
-from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
+from commerce_agent.application.ports.turns.shop_agent import (
+    EffectKey,
+    result_step_for,
+)
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.earlier_messages import (
     request_earlier_messages,
@@ -223,11 +226,7 @@ class ConversationService:
             if conversation.owner is not Owner.PERSON:
                 cause = HandOver(reason=reason, summary=summary, team=team)
                 await hand_over_to_staff(uow, conversation, cause, words=words, language=language)
-            await uow.commit(
-                None
-                if effect is None
-                else ToolResultStep(request=effect.request, result=HANDED_OVER)
-            )
+            await uow.commit(result_step_for(effect, HANDED_OVER))
         await self.announcements.conversation_changed(tenant_id, conversation_id)
         return HANDED_OVER
 

@@ -92,8 +92,7 @@ class EarlierMessageLoader:
         async with self.uow(claim.tenant_id) as uow:
             if conversation := await uow.conversations.find(conversation_id):
                 conversation.mark_earlier_loaded()
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def _load(self, claim: Claim, conversation_id: ConversationId) -> bool:
         """Read and store the history. Returns ``False`` if that has to be tried again."""

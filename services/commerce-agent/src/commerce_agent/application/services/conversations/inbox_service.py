@@ -199,8 +199,7 @@ class InboxService:
             conversation = await uow.conversations.find(conversation_id)
             if conversation is not None:
                 await _fire_due_timers(uow, conversation, at=await uow.now())
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
         await self.announcements.conversation_changed(claim.tenant_id, conversation_id)
 
 

@@ -75,8 +75,7 @@ class OrderFollowUp:
                 await close_recorded(uow, conversation)
                 await review_pause(uow, conversation)
                 await schedule_after_order(uow, conversation)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
         await self.announcements.conversation_changed(claim.tenant_id, conversation_id)
 
 

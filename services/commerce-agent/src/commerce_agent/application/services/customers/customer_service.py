@@ -4,7 +4,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TypedDict, Unpack
 
-from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
+from commerce_agent.application.ports.turns.shop_agent import (
+    Effect,
+    EffectKey,
+    result_step_for,
+)
 from commerce_agent.application.services.customers import erasure
 from commerce_agent.application.services.customers.addresses import apply_edited_phone
 from commerce_agent.application.services.customers.merge import merge_customers
@@ -184,8 +188,11 @@ class CustomerService:
         tenant_id: TenantId,
         customer_id: CustomerId,
         *,
+        name: str | None = None,
+        language: str | None = None,
+        address: str | None = None,
+        note: str | None = None,
         effect: EffectKey | None = None,
-        **profile: Unpack[Profile],
     ) -> str:
         """Save the profile details that the customer gave in the chat.
 
@@ -201,10 +208,11 @@ class CustomerService:
             if uow.replayed is not None:
                 return uow.replayed
             customer = await uow.customers.get(customer_id)
-            fields = customer.change_profile(at=self.now(), **profile)
+            fields = customer.change_profile(
+                name=name, language=language, address=address, note=note, at=self.now()
+            )
             result = encode_json({"updated": fields}).decode()
-            done = None if effect is None else ToolResultStep(request=effect.request, result=result)
-            await uow.commit(done)
+            await uow.commit(result_step_for(effect, result))
         return result
 
 

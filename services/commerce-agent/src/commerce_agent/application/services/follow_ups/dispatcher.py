@@ -163,8 +163,7 @@ class FollowUpDispatcher:
             found = await _lock_if_open(uow, claim)
             if found is not None:
                 await _advance(uow, *found)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
         if found is not None:
             await self.announcements.conversation_changed(claim.tenant_id, found[0].id)
 

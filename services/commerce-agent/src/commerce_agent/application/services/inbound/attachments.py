@@ -114,8 +114,7 @@ class AttachmentDownloader:
             tenant = await uow.tenants.get(claim.tenant_id)
             found = await uow.messages.file_of(message_id)
             if found is None:
-                uow.tx.finish_with_commit(claim)
-                await uow.commit()
+                await uow.commit_task(claim)
                 return
             channel = await uow.channels.get(found.channel_id)
             wants_transcript = await self._wants_transcript(uow, tenant, message_id, found)
@@ -151,8 +150,7 @@ class AttachmentDownloader:
                     await schedule_matching(uow, message_id)
             elif wants_transcript and _has_sound(metadata):
                 await schedule_transcription(uow, message_id)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
         await self.announcements.conversation_changed(claim.tenant_id, found.conversation_id)
 
     async def _wants_transcript(
@@ -213,8 +211,7 @@ class AttachmentDownloader:
         if not is_in_use:
             await ShopMedia(self.store, claim.tenant_id).remove(claim.key)
         async with self.uow(claim.tenant_id) as uow:
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """Mark the download as failed, so that staff see it. The caller commits."""

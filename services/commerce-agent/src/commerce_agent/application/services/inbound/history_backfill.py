@@ -99,8 +99,7 @@ class HistoryBackfillService:
                 if sync is not None:
                     await _record_sync(uow, channel_id, sync, since=since, started=started)
                 await uow.out_of_order.forget(channel_id, older_than=OUT_OF_ORDER_RETENTION)
-                uow.tx.finish_with_commit(claim)
-                await uow.commit()
+                await uow.commit_task(claim)
         except Conflict as error:
             raise ChannelConflict from error
 

@@ -31,8 +31,7 @@ class ImageMatching:
             conversation = await lock_chat_of(uow, message_id)
             if conversation and not await may_reach_model(uow, conversation):
                 await uow.messages.add_content(message_id, {SHOWS: HELD_BACK})
-                uow.tx.finish_with_commit(claim)
-                await uow.commit()
+                await uow.commit_task(claim)
                 return
             message = (await uow.messages.present([message_id])).get(message_id)
         path = message and image_of_message(message.content_type, message.content)
@@ -42,8 +41,7 @@ class ImageMatching:
             await uow.messages.add_content(message_id, shows_content(products))
             if products:
                 await dismiss_product_photo(uow, message_id)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """Record the failure, so that the turn goes on without a match. The caller commits."""

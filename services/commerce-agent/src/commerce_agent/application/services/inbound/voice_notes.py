@@ -76,8 +76,7 @@ class VoiceNoteTranscription:
             note = await uow.messages.pending_voice_note(message_id)
             if not (conversation and note and await may_reach_model(uow, conversation)):
                 await _save(uow, message_id, HELD_BACK)
-                uow.tx.finish_with_commit(claim)
-                await uow.commit()
+                await uow.commit_task(claim)
                 return
         try:
             transcript = await self._transcribe(claim.tenant_id, note)
@@ -90,8 +89,7 @@ class VoiceNoteTranscription:
             transcript = {"text": mask_codes(transcript["text"])}
         async with self.uow(claim.tenant_id) as uow:
             await _save(uow, message_id, transcript)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
         await self.announcements.conversation_changed(claim.tenant_id, note.conversation_id)
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:

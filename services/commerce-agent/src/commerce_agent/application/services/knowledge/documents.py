@@ -96,8 +96,7 @@ class DocumentImport:
         async with self.uow(claim.tenant_id) as uow:
             if outcome is not None:
                 await _finish(uow, claim, outcome)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """Mark the entry as failed, so that it does not wait for ever."""

@@ -97,8 +97,7 @@ class EmbeddingUpdate:
             log.warning("embedding_postponed", tenant=claim.tenant_id, cause=error.detail)
             raise Postpone(_RETRY_DELAY) from error
         async with self.uow(claim.tenant_id) as uow:
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def update(self, tenant_id: TenantId) -> bool:
         """Embed one batch and return whether more may remain. Raises `EmbeddingFailed`."""

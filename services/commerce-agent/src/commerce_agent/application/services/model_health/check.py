@@ -65,8 +65,7 @@ class ModelCheck:
         if is_answering:
             await self._return_chats(claim.tenant_id)
         async with self.uow(claim.tenant_id) as uow:
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def _examine(self, tenant_id: TenantId, role: ModelRole) -> _Findings:
         async with self.uow(tenant_id) as uow:

@@ -50,8 +50,7 @@ class NotificationCheck:
         async with self.uow(claim.tenant_id) as uow:
             if conversation := await uow.conversations.find(conversation_id):
                 await _check_all(uow, conversation, self.writers)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
         await self.announcements.conversation_changed(claim.tenant_id, conversation_id)
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:

@@ -154,8 +154,7 @@ class OrderNotifier:
             order = await uow.orders.find(OrderId(UUID(order_id)))
             if conversation is not None and order is not None and not is_before_restore:
                 await self._send(uow, NotificationKind(occasion), conversation, order, claim)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
         if conversation is not None:
             await self.announcements.conversation_changed(claim.tenant_id, conversation.id)
 

@@ -112,8 +112,7 @@ class DealFollowUp:
                     is_ended = await _end_needless_change(uow, conversation, basket)
                     if not is_ended:
                         await send(uow, conversation, basket)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
         if conversation is not None:
             await self.announcements.conversation_changed(claim.tenant_id, conversation.id)
 

@@ -67,7 +67,6 @@ from commerce_agent.domain.value_objects.questions import Question
 from shared.kernel.cart import Cart
 from shared.kernel.exact import Exact
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -193,34 +192,14 @@ class OrderService:
         self,
         tenant_id: TenantId,
         order_id: OrderId,
-        variant_id: VariantId | LineId,
-        *,
-        product_id: ProductId | None = None,
-        by: VariantId | None = None,
-        quantity: Exact,
-        options: Sequence[OptionRequest] | None = None,
-        note: str | None = None,
-        name: str | None = None,
-        unit_price: Money | None = None,
+        line_id: VariantId | LineId,
+        change: ItemChange,
     ) -> Order:
-        """Change a line's variant to ``by``, its options or note, or a custom line's name or price.
-
-        ``None`` keeps what the line has, but options and note do not pass to another product.
-        Raises as `set_quantity` and `add_item` do.
-        """
+        """Replace a line by its changed version. Raises as `set_quantity` and `add_item` do."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
-            line = order.line(variant_id)
+            line = order.line(line_id)
             order.remove(line.id, at=await uow.now())
-            change = ItemChange(
-                product_id=product_id,
-                variant_id=by,
-                quantity=quantity,
-                options=None if options is None else tuple(options),
-                note=note,
-                name=name,
-                unit_price=unit_price,
-            )
             await items.add_to(uow, order, items.OrderItem.of(line).changed(change))
             await uow.commit()
         return order

@@ -102,8 +102,7 @@ class ReservationExpiry:
 
                 await _schedule_next_step(uow, order, waits_for_number=waits_for_number, at=at)
 
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
         return None
 
 

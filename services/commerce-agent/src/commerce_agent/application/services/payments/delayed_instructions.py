@@ -83,8 +83,7 @@ class DelayedInstructions:
             conversation = await uow.conversations.find_by_order(order_id) if is_wanted else None
             if conversation is not None:
                 await _send(uow, conversation, await uow.orders.get(order_id))
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
         if conversation is not None:
             await self.announcements.conversation_changed(claim.tenant_id, conversation.id)
 

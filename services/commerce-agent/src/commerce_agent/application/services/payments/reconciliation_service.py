@@ -59,8 +59,7 @@ class ReconciliationService:
                 await uow.reconciliations.close(day)
             else:
                 await uow.tx.enqueue(reconcile_task(day))
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def _compare(self, tenant_id: TenantId, day: date, payment_id: PaymentId) -> None:
         try:

@@ -113,8 +113,7 @@ class PaymentWebhookHandler:
             else:
                 await escalate_to_staff(uow, order, payment, PaymentIssue.WRONG_ENVIRONMENT)
                 await uow.inbox.settle(event.id, InboxState.PARKED, PaymentIssue.WRONG_ENVIRONMENT)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
         return True
 
     async def _report_unknown(
@@ -132,8 +131,7 @@ class PaymentWebhookHandler:
             elif notification.reports_settlement:
                 await escalate_unknown_report(uow, account_id, notification)
             await uow.inbox.settle(event.id, InboxState.PARKED, PaymentIssue.UNKNOWN_REFERENCE)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def _settle(
         self,
@@ -144,8 +142,7 @@ class PaymentWebhookHandler:
     ) -> None:
         async with self.uow(claim.tenant_id) as uow:
             await uow.inbox.settle(inbox_id, state, reason)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
 
 async def _find_payment(

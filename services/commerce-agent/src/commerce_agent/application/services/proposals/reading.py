@@ -119,8 +119,7 @@ class ReadingService:
             conversation = await uow.conversations.find(ConversationId(UUID(claim.key)))
             loaded = await self._begin(uow, conversation, claim) if conversation else None
             if conversation is None or loaded is None:
-                uow.tx.finish_with_commit(claim)
-                await uow.commit()
+                await uow.commit_task(claim)
                 return
             chat, version = loaded
             delay = await prepare_files(uow, chat)
@@ -134,8 +133,7 @@ class ReadingService:
         except ReadingFailed as error:
             async with self.uow(claim.tenant_id) as uow:
                 await self.give_up(uow, claim, error.code)
-                uow.tx.finish_with_commit(claim)
-                await uow.commit()
+                await uow.commit_task(claim)
 
     async def _begin(
         self, uow: UnitOfWork, conversation: Conversation, claim: Claim
@@ -308,8 +306,7 @@ class ReadingService:
                 elif conversation.reading_due_at == version.reading_due_at:
                     raise Postpone(timedelta(0))  # only a message enqueues the task again
             if claim is not None:
-                uow.tx.finish_with_commit(claim)
-            await uow.commit()
+                await uow.commit_task(claim)
         await self.announcements.conversation_changed(turn.tenant_id, turn.conversation_id)
 
     async def _report_unread(self, uow: UnitOfWork, chat: ChatToRead, reading: Reading) -> None:

@@ -64,8 +64,7 @@ class ShipmentSync:
                 await _prepare_booking(uow, order, shipment)
             has_work = shipment.provider_id or shipment.check_at
             if shipment.status not in OPEN_STATUSES or not has_work:
-                uow.tx.finish_with_commit(claim)
-                await uow.commit()
+                await uow.commit_task(claim)
                 return
             await uow.commit()
         result: Booking | DomainError

@@ -5,7 +5,10 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.agent_tools.context import as_result
-from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
+from commerce_agent.application.ports.turns.shop_agent import (
+    EffectKey,
+    result_step_for,
+)
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.conversations.participants import ensure_participant
 from commerce_agent.application.services.notifications.send import notify
@@ -109,9 +112,7 @@ class TicketService:
             )
             ticket = await open_ticket(uow, draft, opened_by=AI)
             result = as_result({"ticket": ticket.number, "status": ticket.status})
-            await uow.commit(
-                None if effect is None else ToolResultStep(request=effect.request, result=result)
-            )
+            await uow.commit(result_step_for(effect, result))
         return result
 
     async def status_for_chat(
@@ -273,8 +274,7 @@ class TicketService:
                 ticket.tick(sla=sla, at=await uow.now())
                 if ticket.next_at is not None:
                     await uow.tx.enqueue(clock_task(ticket))
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
 
 async def _add_assignee_to_conversation(uow: UnitOfWork, ticket: Ticket, *, actor: str) -> None:

@@ -72,8 +72,7 @@ async def commit_reply(
         await hand_over_to_staff(uow, conversation, failed, words=draft.parting_words)
     elif not await _queue_reply(uow, commit_context, reading, draft, parts, lease):
         return False
-    uow.tx.finish_with_commit(claim)
-    await uow.commit()
+    await uow.commit_task(claim)
     return True
 
 
@@ -110,8 +109,7 @@ async def commit_silence(
     conversation.stay_silent(
         turn_id=context.turn_id, message_ids=context.read, at=commit_context.now
     )
-    uow.tx.finish_with_commit(claim)
-    await uow.commit()
+    await uow.commit_task(claim)
     return True
 
 

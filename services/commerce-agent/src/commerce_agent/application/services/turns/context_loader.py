@@ -86,8 +86,7 @@ class TurnContextLoader:
             if isinstance(lease, LeaseTaken):
                 raise ConversationTaken
             if lease is None:  # merged into another conversation, which has its own turn
-                uow.tx.finish_with_commit(self.claim)
-                await uow.commit()
+                await uow.commit_task(self.claim)
                 return None
             context = await self._read(uow, lease, cached, left=self.limits.deadline)
         await self._cache_history(conversation_id, context, cached)
@@ -198,8 +197,7 @@ class TurnContextLoader:
     async def close(self, uow: UnitOfWork, lease: Lease) -> None:
         """Release the lease and finish the claim."""
         await uow.conversations.release_lease(lease)
-        uow.tx.finish_with_commit(self.claim)
-        await uow.commit()
+        await uow.commit_task(self.claim)
 
     async def _cache_history(
         self,

@@ -57,8 +57,7 @@ class TurnService:
         """Remove a deleted conversation's history from the cache (``conversation.uncache``)."""
         await self.prompts.delete(claim.tenant_id, ConversationId(UUID(claim.key)))
         async with self.uow(claim.tenant_id) as uow:
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def handle(self, claim: Claim) -> None:
         """Answer one conversation.

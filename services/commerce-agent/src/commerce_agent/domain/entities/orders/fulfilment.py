@@ -77,7 +77,7 @@ class Fulfilment(Settlement):
     def prepare(self, *, at: datetime) -> None:
         """Mark the order as processing. Raises `IllegalOrderTransition`."""
         self._fulfil(FulfilmentStatus.PROCESSING)
-        self._record(OrderPrepared(**self._event_fields(at), number=self.number or ""))
+        self._record(OrderPrepared(**self._numbered_fields(at)))
 
     def ship(self, *, tracking: str = "", at: datetime, has_left: bool = False) -> None:
         """Mark the order as shipped. Without ``tracking``, it keeps the number that it has.
@@ -91,9 +91,7 @@ class Fulfilment(Settlement):
         )
         self._fulfil(FulfilmentStatus.SHIPPED, has_left=has_left)
         self.tracking = cleaned_tracking or self.tracking
-        self._record(
-            OrderShipped(**self._event_fields(at), number=self.number or "", tracking=self.tracking)
-        )
+        self._record(OrderShipped(**self._numbered_fields(at), tracking=self.tracking))
 
     def set_tracking(self, tracking: str, *, at: datetime) -> None:
         """Set or clear the tracking number, before or after shipping. Raises `BadText`."""
@@ -103,8 +101,7 @@ class Fulfilment(Settlement):
             self.tracking = cleaned
             self._record(
                 OrderTrackingSet(
-                    **self._event_fields(at),
-                    number=self.number or "",
+                    **self._numbered_fields(at),
                     is_shipped=self.fulfilment_status.is_dispatched,
                     changes=({"field": "tracking", "old": old, "new": cleaned},) if old else (),
                 )
@@ -116,9 +113,7 @@ class Fulfilment(Settlement):
         if self.is_sent_cod:
             self.collected_at = at
         event = OrderDelivered if notify else OrderDeliveredSilently
-        self._record(
-            event(**self._event_fields(at), number=self.number or "", at_counter=self.at_counter)
-        )
+        self._record(event(**self._numbered_fields(at), at_counter=self.at_counter))
 
     def take_back(self, *, at: datetime) -> None:
         """Record that an unpaid parcel came back.
@@ -132,7 +127,7 @@ class Fulfilment(Settlement):
         self.require_goods()
         self.require_no_advance()
         self._fulfil(FulfilmentStatus.RETURNED)
-        self._record(OrderReturned(**self._event_fields(at), number=self.number or ""))
+        self._record(OrderReturned(**self._numbered_fields(at)))
 
     def _fulfil(self, target: FulfilmentStatus, *, has_left: bool = False) -> None:
         """Advance the fulfilment. An unpaid order keeps its status and stops expiring."""

@@ -78,8 +78,7 @@ class OpeningBalance(Settlement):
         self.corrected_at = at
         self._record(
             OrderCorrected(
-                **self._event_fields(at),
-                number=self.number or "",
+                **self._numbered_fields(at),
                 amount=amount.amount,
                 previous_amount=previous,
                 changes=({"field": "total", "old": previous, "new": amount.amount},),

@@ -340,7 +340,7 @@ class Settlement(OrderState):
         self.proof_at = self.proof_at or at
         if (self.holds_stock or is_reserved_again) and self.called_off is None:
             self.expires_at = None
-        self._record(OrderProofReceived(**self._event_fields(at), number=self.number or ""))
+        self._record(OrderProofReceived(**self._numbered_fields(at)))
 
     def close_proof(self, *, reserve_for: timedelta, at: datetime) -> None:
         """Wait for payment again, with a new reservation time. Raises `NoProofWaiting`.
@@ -358,9 +358,7 @@ class Settlement(OrderState):
         """Do as `close_proof`, because the money has not arrived."""
         self.close_proof(reserve_for=hold, at=at)
         self.close_payment_question(at=at)
-        self._record(
-            OrderProofRejected(**self._event_fields(at), number=self.number or "", actor=actor)
-        )
+        self._record(OrderProofRejected(**self._numbered_fields(at), actor=actor))
 
     def expire(self, *, at: datetime) -> None:
         """Expire an unpaid order. Raises `IllegalOrderTransition`, also before ``expires_at``."""
@@ -368,7 +366,7 @@ class Settlement(OrderState):
         if not self.is_overdue(at):
             raise IllegalOrderTransition("the order's stock reservation has not expired yet")
         self._move_to(OrderStatus.EXPIRED)
-        self._record(OrderExpired(**self._event_fields(at), number=self.number or ""))
+        self._record(OrderExpired(**self._numbered_fields(at)))
 
     def receive(
         self,
@@ -400,8 +398,7 @@ class Settlement(OrderState):
         self._start_credit(at, term)
         self._record(
             OrderPartPaid(
-                **self._event_fields(at),
-                number=self.number or "",
+                **self._numbered_fields(at),
                 amount=amount,
                 amount_due=self.amount_due.amount,
                 currency=self.currency,
@@ -451,8 +448,7 @@ class Settlement(OrderState):
         self.write_offs += (WriteOff(kind=kind, amount=amount, reason=reason, actor=actor, at=at),)
         self._record(
             OrderWrittenOff(
-                **self._event_fields(at),
-                number=self.number or "",
+                **self._numbered_fields(at),
                 kind=kind.value,
                 amount=amount,
                 currency=self.currency,
@@ -487,24 +483,19 @@ class Settlement(OrderState):
         self.due_at = due_at or self.due_at or not_before(self.ready, at + (term or REST_TERM))
         self._start_credit(at)
         self._record(
-            OrderCreditGranted(
-                **self._event_fields(at), number=self.number or "", due_at=self.due_at, actor=actor
-            )
+            OrderCreditGranted(**self._numbered_fields(at), due_at=self.due_at, actor=actor)
         )
 
     def request_rest(self, *, at: datetime, actor: str = "") -> None:
         """Note that the customer is asked for all that is outstanding."""
         self.rest_asked_at = at
         self.close_payment_question(at=at)
-        self._record(
-            OrderRestRequested(**self._event_fields(at), number=self.number or "", actor=actor)
-        )
+        self._record(OrderRestRequested(**self._numbered_fields(at), actor=actor))
 
     def report_overdue(self, *, at: datetime) -> None:
         self._record(
             OrderRestOverdue(
-                **self._event_fields(at),
-                number=self.number or "",
+                **self._numbered_fields(at),
                 amount_due=self.amount_due.amount,
                 currency=self.currency,
             )
@@ -523,8 +514,7 @@ class Settlement(OrderState):
             self.proof_at = None
         self._record(
             OrderPaid(
-                **self._event_fields(at),
-                number=self.number or "",
+                **self._numbered_fields(at),
                 amount=self.total.amount,
                 currency=self.currency,
                 is_correction=by_credit or at == self.corrected_at,
@@ -538,17 +528,14 @@ class Settlement(OrderState):
         self._move_to(OrderStatus.REFUNDED)
         self._record(
             OrderRefunded(
-                **self._event_fields(at),
-                number=self.number or "",
-                amount=self.total.amount,
-                currency=self.currency,
+                **self._numbered_fields(at), amount=self.total.amount, currency=self.currency
             )
         )
 
     def resume(self, *, at: datetime) -> None:
         """Undo `refund`. This change is outside the `OrderStatus` transitions."""
         self._move_to(self._paid_status)
-        self._record(OrderResumed(**self._event_fields(at), number=self.number or ""))
+        self._record(OrderResumed(**self._numbered_fields(at)))
 
     def reverse(self, *, at: datetime) -> None:
         """Mark the order as refunded by a provider reversal. Raises `IllegalOrderTransition`."""
@@ -557,10 +544,7 @@ class Settlement(OrderState):
         self.is_reversed = True
         self._record(
             OrderReversed(
-                **self._event_fields(at),
-                number=self.number or "",
-                amount=self.total.amount,
-                currency=self.currency,
+                **self._numbered_fields(at), amount=self.total.amount, currency=self.currency
             )
         )
 
@@ -589,11 +573,7 @@ class Settlement(OrderState):
         if self.is_sent_cod:
             self.uncollected += uncollected
         self._await_payment(reserve_for=hold, at=at)
-        self._record(
-            OrderReopened(
-                **self._event_fields(at), number=self.number or "", expires_at=self.expires_at
-            )
-        )
+        self._record(OrderReopened(**self._numbered_fields(at), expires_at=self.expires_at))
 
     def set_agreed_payday(self, due_at: datetime) -> None:
         """Set the day to pay that was agreed without credit. It lets no goods leave unpaid."""

@@ -301,6 +301,9 @@ class OrderState(Aggregate):
             "customer_id": self.customer_id,
         }
 
+    def _numbered_fields(self, at: datetime) -> _NumberedFields:
+        return {**self._event_fields(at), "number": self.number or ""}
+
 
 class _EventFields(TypedDict):
     """Fields common to all order events."""
@@ -309,3 +312,7 @@ class _EventFields(TypedDict):
     occurred_at: datetime
     order_id: OrderId
     customer_id: CustomerId
+
+
+class _NumberedFields(_EventFields):
+    number: str

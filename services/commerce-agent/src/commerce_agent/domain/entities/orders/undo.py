@@ -135,4 +135,4 @@ class Undo(Settlement):
             self.due_at = self.due_at or agreed_day
 
     def _record_restored(self, actor: str, at: datetime) -> None:
-        self._record(OrderRestored(**self._event_fields(at), number=self.number or "", actor=actor))
+        self._record(OrderRestored(**self._numbered_fields(at), actor=actor))

@@ -143,15 +143,13 @@ class SqlActivityLog(TenantStore):
     async def records_among(
         self, subject_ids: Collection[UUID]
     ) -> tuple[list[ConversationId], list[OrderId]]:
-        values = {"tenant": self._tenant_id, "ids": list(subject_ids)}
-        conversation_ids, order_ids = (await self._connection.execute(_RECORDS, values)).one()
+        conversation_ids, order_ids = (await self._run(_RECORDS, ids=list(subject_ids))).one()
         return conversation_ids, order_ids
 
     async def has_notified_customer(
         self, order_ids: Collection[UUID], *, since: datetime | None = None
     ) -> bool:
-        values = {"tenant": self._tenant_id, "ids": list(order_ids), "since": since}
-        return bool(await self._connection.scalar(_HAS_NOTIFIED, values))
+        return bool(await self._scalar(_HAS_NOTIFIED, ids=list(order_ids), since=since))
 
     async def _own_activity(self) -> UUID | None:
         """Store the request's activity, unless an earlier step has, and return its id."""

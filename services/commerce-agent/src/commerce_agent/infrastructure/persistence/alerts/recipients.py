@@ -116,6 +116,5 @@ class SqlAlertPhones(TenantStore):
     """Implements `AlertPhones`."""
 
     async def includes(self, addresses: Sequence[str]) -> bool:
-        values = {"tenant": self._tenant_id, "addresses": list(addresses)}
-        [(found,)] = await _IS_ALERT_PHONE.fetch(self._connection, values)
+        [(found,)] = await self._fetch(_IS_ALERT_PHONE, addresses=list(addresses))
         return bool(found)

@@ -4,7 +4,7 @@ from typing import Final
 from uuid import UUID
 
 from pydantic import TypeAdapter
-from sqlalchemy import and_, delete, exists, func, literal_column, select
+from sqlalchemy import and_, exists, func, literal_column, select
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.domain.entities.bank_feeds.feed import REFRESH_INTERVAL, BankFeed, FeedAccount
@@ -88,4 +88,4 @@ class SqlBankFeedStore(TenantStore):
         )
 
     async def delete(self) -> None:
-        await self._connection.execute(delete(bank_feeds).filter_by(tenant_id=self._tenant_id))
+        await self._delete_rows(bank_feeds)

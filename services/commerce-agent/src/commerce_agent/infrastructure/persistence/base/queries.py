@@ -27,6 +27,12 @@ class SqlQueries:
         async with Transaction(self._database, tenant_id) as tx:
             return await tx.connection.execute(query, values)
 
+    async def _run(
+        self, tenant_id: TenantId, query: Executable, /, **values: object
+    ) -> Result[*tuple[Any, ...]]:
+        """`_execute` a query that has the parameter ``tenant``."""
+        return await self._execute(tenant_id, query, {"tenant": tenant_id, **values})
+
     async def _get_row(
         self, tenant_id: TenantId, query: Executable, missing: type[NotFound]
     ) -> RowMapping:

@@ -1,12 +1,12 @@
 """Base classes for a tenant's stores, and for repositories of single-row aggregates."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import RowMapping, Table, delete, insert, select
+from sqlalchemy import CursorResult, Executable, RowMapping, Table, delete, insert, select, update
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -20,6 +20,7 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
+from shared.persistence.driver.prepared import Prepared, Record
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -40,6 +41,28 @@ class TenantStore:
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
+
+    async def _run(
+        self, statement: Executable, /, **values: object
+    ) -> CursorResult[*tuple[Any, ...]]:
+        """Run a statement that has the parameter ``tenant``."""
+        return await self._connection.execute(statement, {"tenant": self._tenant_id, **values})
+
+    async def _scalar(self, statement: Executable, /, **values: object) -> Any:
+        return (await self._run(statement, **values)).scalar()
+
+    async def _fetch(self, statement: Prepared, /, **values: object) -> Sequence[Record]:
+        return await statement.fetch(self._connection, {"tenant": self._tenant_id, **values})
+
+    async def _insert_row(self, table: Table, /, **values: object) -> None:
+        await self._connection.execute(insert(table).values(tenant_id=self._tenant_id, **values))
+
+    async def _update_rows(self, table: Table, key: Row, /, **values: object) -> None:
+        own = update(table).filter_by(tenant_id=self._tenant_id, **key)
+        await self._connection.execute(own.values(**values))
+
+    async def _delete_rows(self, table: Table, /, **key: object) -> None:
+        await self._connection.execute(delete(table).filter_by(tenant_id=self._tenant_id, **key))
 
     async def _write_changes(self, table: Table, aggregate: Versioned, changes: Row) -> None:
         await write_changes(
@@ -72,11 +95,8 @@ class OneRowRepository[A: Versioned](TenantStore):
 
     async def remove(self, gone: A) -> None:
         """Delete an aggregate now. Raises an error from ``refusals`` if it is still in use."""
-        table = self._mapping.table
         with self._map_constraint_errors():
-            await self._connection.execute(
-                delete(table).where(table.c.tenant_id == self._tenant_id, table.c.id == gone.id)
-            )
+            await self._delete_rows(self._mapping.table, id=gone.id)
         self._identity_map.forget(gone)
 
     async def flush(self) -> list[DomainEvent]:

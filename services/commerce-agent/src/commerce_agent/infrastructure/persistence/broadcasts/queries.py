@@ -101,10 +101,7 @@ class SqlBroadcastQueries(SqlQueries):
     async def get(self, tenant_id: TenantId, broadcast_id: BroadcastId) -> Broadcast:
         """Raises `BroadcastNotFound`."""
         query = select(broadcasts).filter_by(tenant_id=tenant_id, id=broadcast_id)
-        rows = await self._fetch(tenant_id, query)
-        if not rows:
-            raise BroadcastNotFound
-        return to_broadcast(rows[0])
+        return to_broadcast(await self._get_row(tenant_id, query, BroadcastNotFound))
 
     async def list(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
@@ -169,7 +166,7 @@ class SqlBroadcastQueries(SqlQueries):
     async def _fetch(
         self, tenant_id: TenantId, statement: Executable, **values: Any
     ) -> Sequence[RowMapping]:
-        found = await self._execute(tenant_id, statement, {"tenant": tenant_id, **values})
+        found = await self._run(tenant_id, statement, **values)
         return found.mappings().all()
 
 

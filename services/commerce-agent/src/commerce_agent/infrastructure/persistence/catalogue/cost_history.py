@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import Any, Final, NamedTuple
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, Table, delete, func, select, tuple_, update
+from sqlalchemy import ColumnElement, Row, Table, delete, func, select, tuple_
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.services.catalogue.cost_replay import CostReplay, Entry, EntryKind, Loss
@@ -188,8 +188,7 @@ class CostHistory(TenantStore):
             for entry, before, after in replay.changes
         ]
         await insert_many(self._connection, cost_changes, rows)
-        variant = update(variants).filter_by(tenant_id=self._tenant_id, id=variant_id)
-        await self._connection.execute(variant.values(cost=replay.cost))
+        await self._update_rows(variants, {"id": variant_id}, cost=replay.cost)
 
     def _since(
         self, table: Table, variant_id: VariantId, since: Place

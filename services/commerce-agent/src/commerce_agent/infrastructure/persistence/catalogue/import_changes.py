@@ -1,20 +1,16 @@
 """SQL storage for what the last catalogue import changed."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 from uuid import UUID
 
 from sqlalchemy import (
     Column,
-    Executable,
     Text,
     Uuid,
-    delete,
     select,
     text,
 )
 from sqlalchemy.dialects.postgresql import JSONB, insert
-from sqlalchemy.engine import Result
 
 from commerce_agent.application.ports.imports.import_changes import LastImport
 from commerce_agent.domain.services.imports.changes import ProductChange
@@ -108,8 +104,7 @@ class SqlImportChanges(TenantStore):
             await self._connection.execute(upsert, rows)
 
     async def forget_answers(self, import_id: UUID) -> None:
-        statement = delete(import_answers).filter_by(tenant_id=self._tenant_id, import_id=import_id)
-        await self._connection.execute(statement)
+        await self._delete_rows(import_answers, import_id=import_id)
 
     async def last(self) -> LastImport | None:
         row = (await self._run(_LAST)).one_or_none()
@@ -142,6 +137,3 @@ class SqlImportChanges(TenantStore):
             change = ProductChange(*row)
             changes.setdefault(change.product_id, ProductChange(*row[:2])).extend(change)
         return list(changes.values())
-
-    async def _run(self, statement: Executable, **values: object) -> Result[*tuple[Any, ...]]:
-        return await self._connection.execute(statement, {"tenant": self._tenant_id, **values})

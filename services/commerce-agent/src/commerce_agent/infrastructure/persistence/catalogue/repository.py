@@ -299,8 +299,7 @@ class SqlProductRepository(TenantStore):
             known = {variant.id: variant for variant in before["variants"]}
             ids = [variant.id for variant in product.variants]
             if ids[: len(known)] != list(known):
-                values = {"tenant": self._tenant_id, "product": product.id, "ids": ids}
-                await self._connection.execute(_REARRANGE_VARIANTS, values)
+                await self._run(_REARRANGE_VARIANTS, product=product.id, ids=ids)
             for position, variant in enumerate(product.variants):
                 old = known.get(variant.id)
                 if old is None:
@@ -336,9 +335,7 @@ class SqlProductRepository(TenantStore):
         if not changed:
             return
         rows = [_product_row(product) for product in changed]
-        written = await self._connection.execute(
-            statement, {"tenant": self._tenant_id, "rows": rows}
-        )
+        written = await self._run(statement, rows=rows)
         if written.rowcount != len(rows):
             raise VersionConflict
         for product in changed:
@@ -362,8 +359,7 @@ class SqlProductRepository(TenantStore):
             | {"sets_cost": _cost(old) != _cost(new) or old.unit != new.unit}
             for old, new in changed
         ]
-        values = {"tenant": self._tenant_id, "rows": rows}
-        written = set((await self._connection.execute(_WRITE_VARIANTS, values)).scalars())
+        written = set((await self._run(_WRITE_VARIANTS, rows=rows)).scalars())
         for old, new in changed:
             if new.id not in written:
                 await self._raise_stock_conflict(old, new)

@@ -29,6 +29,7 @@ from commerce_agent.domain.services.search.synonyms import with_tenant_words
 from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary, ParsedQuery
 from commerce_agent.domain.services.text.number_words import find_numbers
 from commerce_agent.domain.value_objects.text import line, lines
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.catalogue.queries import (
     to_product_row,
     to_variant_row,
@@ -49,11 +50,8 @@ from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
 
 
-class SqlSearchSynonyms:
+class SqlSearchSynonyms(SqlQueries):
     """A tenant's search synonyms, which map customers' words to the catalogue's."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def get(self, tenant_id: TenantId) -> Mapping[str, Sequence[str]]:
         """Return each term with its synonyms."""

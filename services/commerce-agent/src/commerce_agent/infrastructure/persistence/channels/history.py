@@ -80,19 +80,14 @@ class SqlChannelHistory(TenantStore):
         await self._change(channel_id, gap_repair=state.value)
 
     async def is_processed(self, channel_id: ChannelId, *, until: datetime) -> bool:
-        values = {"tenant": self._tenant_id, "channel": channel_id, "until": until}
-        return bool(await self._connection.scalar(_IS_PROCESSED, values))
+        return bool(await self._scalar(_IS_PROCESSED, channel=channel_id, until=until))
 
     async def unknown_ids(self, channel_id: ChannelId, native_ids: Sequence[str]) -> set[str]:
-        rows = await self._connection.execute(
-            _UNKNOWN, {"tenant": self._tenant_id, "channel": channel_id, "ids": list(native_ids)}
-        )
+        rows = await self._run(_UNKNOWN, channel=channel_id, ids=list(native_ids))
         return set(rows.scalars())
 
     async def hidden_addresses(self, channel_id: ChannelId, *, limit: int) -> list[str]:
-        rows = await self._connection.execute(
-            _LID_ONLY_ADDRESSES, {"tenant": self._tenant_id, "channel": channel_id, "limit": limit}
-        )
+        rows = await self._run(_LID_ONLY_ADDRESSES, channel=channel_id, limit=limit)
         return list(rows.scalars())
 
     async def erased_at(self, addresses: Sequence[str]) -> datetime | None:

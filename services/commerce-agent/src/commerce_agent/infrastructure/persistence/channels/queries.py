@@ -50,8 +50,7 @@ class SqlChannelQueries(SqlQueries):
         return _to_row(await self._get_row(tenant_id, query, ChannelNotFound))
 
     async def traffic(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelTraffic:
-        values = {"tenant": tenant_id, "channel": channel_id}
-        row = (await self._execute(tenant_id, _TRAFFIC, values)).one()
+        row = (await self._run(tenant_id, _TRAFFIC, channel=channel_id)).one()
         return ChannelTraffic(has_received=row.has_received, has_delivered=row.has_delivered)
 
     async def own_chats(self, tenant_id: TenantId) -> Sequence[OwnChat]:

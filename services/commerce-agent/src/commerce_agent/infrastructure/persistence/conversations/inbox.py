@@ -14,7 +14,6 @@ from commerce_agent.application.queries.conversation_queries import (
 )
 from commerce_agent.domain.entities.note import Note, NoteNotFound
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.queries import ViewerQueries
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
@@ -137,13 +136,14 @@ class SqlParticipants(TenantStore):
         }
 
 
-def _to_row(note: Note) -> Row:
-    return to_row(note, notes, body=note.text)
-
-
 def to_note(row: RowMapping) -> Note:
     return from_row(Note, row, text=row["body"])
 
 
 class SqlNoteRepository(OneRowRepository[Note]):
-    _mapping = AggregateMapping(table=notes, to_row=_to_row, from_row=to_note, missing=NoteNotFound)
+    _mapping = AggregateMapping(
+        table=notes,
+        to_row=lambda note: to_row(note, notes, body=note.text),
+        from_row=to_note,
+        missing=NoteNotFound,
+    )

@@ -60,7 +60,7 @@ from shared.channels.quotes import QUOTED_MEDIA
 from shared.kernel.ids import ChannelId, ConversationId, InboxId, new_id
 from shared.persistence.current_number import FROM_CURRENT_NUMBER
 from shared.persistence.driver.prepared import Prepared
-from shared.persistence.mapping import from_row
+from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import sends
 from shared.waha.quotes import STATUS_CHAT
 
@@ -283,14 +283,9 @@ class SqlMessageStore(TenantStore):
         by: ReplyId,
         how: MessageResolution = MessageResolution.AI,
     ) -> ReplyRecord:
-        values = {
-            "tenant": self._tenant_id,
-            "conversation": conversation_id,
-            "ids": list(ids),
-            "reply": by,
-            "how": how.value,
-        }
-        [row] = await _MARK_ANSWERED.fetch(self._connection, values)
+        [row] = await self._fetch(
+            _MARK_ANSWERED, conversation=conversation_id, ids=list(ids), reply=by, how=how.value
+        )
         return ReplyRecord(row["answered"], row["oldest"])
 
     async def typed_since(
@@ -344,13 +339,7 @@ class SqlMessageStore(TenantStore):
     async def text_use(
         self, channel_id: ChannelId, body: str, *, besides: ConversationId
     ) -> TextUse:
-        values = {
-            "tenant": self._tenant_id,
-            "channel": channel_id,
-            "body": body,
-            "besides": besides,
-        }
-        row = (await self._connection.execute(_TEXT_USE, values)).one()
+        row = (await self._run(_TEXT_USE, channel=channel_id, body=body, besides=besides)).one()
         return TextUse(other_chats=row.chats, was_instant=row.instant)
 
     async def mark_automatic(
@@ -380,11 +369,10 @@ class SqlMessageStore(TenantStore):
 
     async def confirm_automatic(self, ids: Sequence[MessageId]) -> None:
         mark = literal({AUTOMATIC: AutoReply.CONFIRMED.value}, JSONB)
-        await self._connection.execute(
-            update(messages)
-            .filter_by(tenant_id=self._tenant_id)
-            .where(messages.c.id == any_(literal(list(ids), ARRAY(messages.c.id.type))))
-            .values(content=messages.c.content.op("||")(mark))
+        await self._update_rows(
+            messages,
+            {"id": any_(literal(list(ids), ARRAY(messages.c.id.type)))},
+            content=messages.c.content.op("||")(mark),
         )
 
     async def unmark_automatic(self, message_id: MessageId) -> None:
@@ -399,8 +387,9 @@ class SqlMessageStore(TenantStore):
     async def last_customer_message_at(
         self, conversation_id: ConversationId, *, within: timedelta
     ) -> datetime | None:
-        values = {"tenant": self._tenant_id, "conversation": conversation_id, "within": within}
-        moment: datetime | None = await self._connection.scalar(_LAST_WRITTEN, values)
+        moment: datetime | None = await self._scalar(
+            _LAST_WRITTEN, conversation=conversation_id, within=within
+        )
         return moment
 
     async def edit(self, message_id: MessageId, body: str | None, *, at: datetime) -> None:
@@ -474,8 +463,10 @@ class SqlMessageStore(TenantStore):
     async def release_media(
         self, conversation_id: ConversationId, *, within: timedelta
     ) -> Sequence[PendingMessage]:
-        values = {"tenant": self._tenant_id, "conversation": conversation_id, "within": within}
-        return [_waiting(row) for row in await self._connection.execute(_RELEASE_MEDIA, values)]
+        return [
+            _waiting(row)
+            for row in await self._run(_RELEASE_MEDIA, conversation=conversation_id, within=within)
+        ]
 
     async def file_of(self, message_id: MessageId) -> PendingAttachment | None:
         query = _WITH_CUSTOMER.add_columns(conversations.c.address).where(
@@ -576,9 +567,7 @@ class SqlMessageStore(TenantStore):
         await self.add_content(message_id, {TRANSCRIPT: dict(transcript)})
 
     async def _update(self, message_id: MessageId, **values: Any) -> None:
-        await self._connection.execute(
-            update(messages).filter_by(tenant_id=self._tenant_id, id=message_id).values(**values)
-        )
+        await self._update_rows(messages, {"id": message_id}, **values)
 
     def _of(self, conversation_id: ConversationId) -> tuple[Any, Any]:
         return (
@@ -588,26 +577,13 @@ class SqlMessageStore(TenantStore):
 
 
 def _columns(message: NewMessage) -> dict[str, Any]:
-    return {
-        "channel_id": message.channel_id,
-        "conversation_id": message.conversation_id,
-        "direction": message.direction,
-        "kind": message.kind,
-        "native_id": message.native_id,
-        "sender": message.sender,
-        "seq": message.seq,
-        "content_type": message.content_type,
-        "body": message.body,
-        "content": dict(message.content),
-        "reply_to": message.reply_to,
-        "inbox_id": message.inbox_id,
-        "inbox_sequence": message.inbox_sequence,
-        "recovered": message.recovered,
-        "answered_how": None if message.answered_how is None else message.answered_how.value,
-        "answered_by": message.answered_by,
-        "sent_at": message.sent_at,
-        "received_at": message.received_at or func.platform_now(),
-    }
+    return to_row(
+        message,
+        messages,
+        but=("edited_at", "revoked_at"),
+        content=dict(message.content),
+        received_at=message.received_at or func.platform_now(),
+    )
 
 
 def _line(row: Row[Any]) -> ChatLine:

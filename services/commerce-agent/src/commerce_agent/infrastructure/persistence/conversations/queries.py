@@ -206,8 +206,11 @@ class SqlConversationQueries(SqlQueries):
         self._one = visibility.query(_ONE)
 
     async def get(self, tenant_id: TenantId, conversation_id: ConversationId) -> ConversationRow:
-        values = {"tenant": tenant_id, "conversation": conversation_id}
-        row = (await self._execute(tenant_id, self._one, values)).mappings().one_or_none()
+        row = (
+            (await self._run(tenant_id, self._one, conversation=conversation_id))
+            .mappings()
+            .one_or_none()
+        )
         if row is None:
             raise ConversationNotFound
         return _conversation(row)
@@ -286,8 +289,7 @@ class SqlConversationQueries(SqlQueries):
     ) -> Sequence[ParticipantRow]:
         """List the participants by name. Raises `ConversationNotFound`."""
         await self.get(tenant_id, conversation_id)
-        params = {"tenant": tenant_id, "conversation": conversation_id}
-        rows = (await self._execute(tenant_id, _PARTICIPANTS, params)).all()
+        rows = (await self._run(tenant_id, _PARTICIPANTS, conversation=conversation_id)).all()
         return [ParticipantRow(**row._mapping) for row in rows]
 
     async def draft(

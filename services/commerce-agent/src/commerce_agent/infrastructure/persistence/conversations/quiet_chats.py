@@ -113,8 +113,7 @@ class QuietChatEraser:
         async with SqlUnitOfWork(self.database, claim.tenant_id) as uow:
             chat = await _lock(uow, chat_id)
             is_erased = chat is not None and await _check(uow, chat)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
         if is_erased:
             await self.announcements.conversation_changed(claim.tenant_id, chat_id)
 

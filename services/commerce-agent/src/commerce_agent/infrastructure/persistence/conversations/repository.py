@@ -38,6 +38,7 @@ from commerce_agent.domain.value_objects.conversation_state import (
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, UserId
 from commerce_agent.domain.value_objects.pause_cause import PauseCause
 from commerce_agent.domain.value_objects.tenants.role import Viewer, Visibility
+from commerce_agent.infrastructure.persistence.base.repository import TenantStore
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.merge import merge_conversations
 from commerce_agent.infrastructure.persistence.conversations.state import FOLLOWED_STATE_SQL
@@ -180,7 +181,7 @@ _MAX_OPEN_ATTEMPTS = 5
 """A conversation can be merged into another between two statements, so `open` retries."""
 
 
-class SqlConversationRepository:
+class SqlConversationRepository(TenantStore):
     """SQL implementation of `ConversationRepository`. Writes only changed columns.
 
     Conversations hidden by the visibility filter are not found. One that a restricted viewer opens
@@ -193,8 +194,7 @@ class SqlConversationRepository:
         tenant_id: TenantId,
         visibility: VisibilityFilter = EVERYTHING,
     ) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
+        super().__init__(connection, tenant_id)
         self._visibility = visibility
         self._loaded: dict[ConversationId, tuple[Conversation, dict[str, Any]]] = {}
 
@@ -224,15 +224,14 @@ class SqlConversationRepository:
     async def create(
         self, channel_id: ChannelId, customer_id: CustomerId, *, address: str
     ) -> Conversation | None:
-        values = {
-            "tenant": self._tenant_id,
-            "id": new_id(),
-            "channel": channel_id,
-            "customer": customer_id,
-            "address": address,
-            "assignee": self._visibility.values.get("viewer"),
-        }
-        created = await _CREATE.fetch(self._connection, values)
+        created = await self._fetch(
+            _CREATE,
+            id=new_id(),
+            channel=channel_id,
+            customer=customer_id,
+            address=address,
+            assignee=self._visibility.values.get("viewer"),
+        )
         return self.track(created[0]) if created else None
 
     async def find_by_order(self, order_id: OrderId) -> Conversation | None:
@@ -248,8 +247,7 @@ class SqlConversationRepository:
         return await self._first(latest, {})
 
     async def follow_orders(self, customer_id: CustomerId) -> list[ConversationId]:
-        values = {"tenant": self._tenant_id, "customer": customer_id}
-        rows = (await self._connection.execute(_FOLLOW_ORDERS, values)).all()
+        rows = (await self._run(_FOLLOW_ORDERS, customer=customer_id)).all()
         for row in rows:
             if row.is_moved and row.id in self._loaded:
                 conversation, stored = self._loaded[row.id]
@@ -348,14 +346,17 @@ class SqlConversationRepository:
     async def renew_leases(
         self, leases: Collection[Lease], *, for_: timedelta
     ) -> Collection[Lease]:
-        values = {
-            "tenant": self._tenant_id,
-            "conversations": [lease.conversation_id for lease in leases],
-            "workers": [lease.worker for lease in leases],
-            "epochs": [lease.epoch for lease in leases],
-            "lease": for_,
-        }
-        held = set((await self._connection.execute(_RENEW_LEASES, values)).scalars())
+        held = set(
+            (
+                await self._run(
+                    _RENEW_LEASES,
+                    conversations=[lease.conversation_id for lease in leases],
+                    workers=[lease.worker for lease in leases],
+                    epochs=[lease.epoch for lease in leases],
+                    lease=for_,
+                )
+            ).scalars()
+        )
         return {lease for lease in leases if lease.conversation_id in held}
 
     async def release_lease(self, lease: Lease) -> None:

@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import RowMapping, Select, insert, select, update
+from sqlalchemy import RowMapping, Select, insert, select
 
 from commerce_agent.domain.entities.payments.courier_payout import (
     CourierPayout,
@@ -53,8 +53,9 @@ class SqlCourierPayoutRepository(TenantStore):
         await self._connection.execute(insert(courier_payouts).values(keys | row))
 
     async def mark_reversed(self, payout_id: CourierPayoutId, *, actor: str, at: datetime) -> None:
-        own = update(courier_payouts).filter_by(tenant_id=self._tenant_id, id=payout_id)
-        await self._connection.execute(own.values(reversed_at=at, reversed_by=actor))
+        await self._update_rows(
+            courier_payouts, {"id": payout_id}, reversed_at=at, reversed_by=actor
+        )
 
     async def parcels(self) -> Sequence[CodParcel]:
         return await read_parcels(self._connection, self._tenant_id)

@@ -67,7 +67,7 @@ class SqlPrivateContactStore(TenantStore):
     """SQL implementation of `PrivateContactStore`."""
 
     async def exist(self) -> bool:
-        return bool(await self._connection.scalar(_EXIST, {"tenant": self._tenant_id}))
+        return bool(await self._scalar(_EXIST))
 
     async def addresses(self) -> set[str]:
         query = (
@@ -81,8 +81,7 @@ class SqlPrivateContactStore(TenantStore):
         return set(await self._connection.scalars(query))
 
     async def has_open_order(self, customer_id: CustomerId) -> bool:
-        values = {"tenant": self._tenant_id, "customer": customer_id}
-        return bool(await self._connection.scalar(_HAS_OPEN_ORDER, values))
+        return bool(await self._scalar(_HAS_OPEN_ORDER, customer=customer_id))
 
     async def was_created_after(self, customer_id: CustomerId, moment: datetime) -> bool:
         query = select(customers.c.created_at > moment).where(

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import bindparam, delete, func, select, text, update
+from sqlalchemy import bindparam, func, select, text
 from sqlalchemy.dialects.postgresql import aggregate_order_by
 
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
@@ -167,10 +167,8 @@ class SqlCustomerRepository(OneRowRepository[Customer]):
         return tuple(await self._read(customers.c.id.in_(owners)))
 
     async def record_move(self, customer: Customer, former: Sequence[str], *, at: datetime) -> None:
-        await self._connection.execute(
-            update(customers)
-            .filter_by(tenant_id=self._tenant_id, id=customer.id)
-            .values(former_addresses=list(former), moved_at=at)
+        await self._update_rows(
+            customers, {"id": customer.id}, former_addresses=list(former), moved_at=at
         )
 
     async def find_former_owner(self, addresses: Sequence[str], *, at: datetime) -> Customer | None:
@@ -178,11 +176,10 @@ class SqlCustomerRepository(OneRowRepository[Customer]):
         return await self._first((customers.c.moved_at > at) & had_one)
 
     async def has_address(self, address: str) -> bool:
-        values = {"tenant": self._tenant_id, "address": address}
-        return bool(await _HAS_ADDRESS.fetch(self._connection, values))
+        return bool(await self._fetch(_HAS_ADDRESS, address=address))
 
     async def find_by_phone(self, phone: Phone) -> Customer | None:
-        found = await _BY_PHONE.fetch(self._connection, {"tenant": self._tenant_id, "phone": phone})
+        found = await self._fetch(_BY_PHONE, phone=phone)
         return self.track(found[0]) if found else None
 
     def track(self, row: Mapping[Any, Any]) -> Customer:
@@ -190,18 +187,12 @@ class SqlCustomerRepository(OneRowRepository[Customer]):
         return self._identity_map.load(_to_customer(row))
 
     async def move_addresses(self, *, source: Customer, target: Customer) -> None:
-        await self._connection.execute(
-            update(customer_aliases)
-            .filter_by(tenant_id=self._tenant_id, customer_id=source.id)
-            .values(customer_id=target.id)
-        )
-        values = {"tenant": self._tenant_id, "source": source.id, "target": target.id}
-        await self._connection.execute(_TAKE_FORMER_ADDRESSES, values)
+        await self._update_rows(customer_aliases, {"customer_id": source.id}, customer_id=target.id)
+        await self._run(_TAKE_FORMER_ADDRESSES, source=source.id, target=target.id)
         target.take_addresses_of(source)
 
     async def remove(self, customer: Customer) -> None:
-        statement = delete(customers).filter_by(tenant_id=self._tenant_id, id=customer.id)
-        await self._connection.execute(statement)
+        await self._delete_rows(customers, id=customer.id)
 
     async def erase(
         self, customer: Customer, chats: Sequence[ConversationId]

@@ -6,15 +6,14 @@ from uuid import UUID
 from commerce_agent.application.queries.follow_up_queries import (
     FollowUpFilter,
     FollowUpRow,
-    FollowUpStatus,
 )
 from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from commerce_agent.domain.entities.follow_up import FollowUpNotFound
-from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import FollowUpId
 from commerce_agent.infrastructure.persistence.base.queries import ViewerQueries
 from commerce_agent.infrastructure.persistence.follow_ups.tables import IS_OPEN
 from shared.kernel.ids import TenantId
+from shared.persistence.mapping import from_row
 
 _SELECT: Final = """
     SELECT f.id, f.conversation_id, f.kind, f.text, f.author, f.is_unconditional, f.order_id,
@@ -81,12 +80,7 @@ class SqlFollowUpQueries(ViewerQueries):
         conditions = [_CONDITIONS[name] for name in given if name in _CONDITIONS]
         statement = self._visibility.query(_SELECT.format(which=" AND ".join(conditions) or "true"))
         rows = await self._execute(tenant_id, statement, given | {"tenant": tenant_id})
-        return tuple(_to_row(dict(row)) for row in rows.mappings())
-
-
-def _to_row(row: dict[str, Any]) -> FollowUpRow:
-    row.update(kind=FollowUpKind(row["kind"]), status=FollowUpStatus(row["status"]))
-    return FollowUpRow(**row)
+        return tuple(from_row(FollowUpRow, row) for row in rows.mappings())
 
 
 _SENT = """

@@ -2,9 +2,10 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any, Final
 
-from sqlalchemy import RowMapping, func, select, text
+from sqlalchemy import func, select, text
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.domain.entities.follow_up import (
@@ -85,15 +86,14 @@ def _to_row(follow_up: FollowUp) -> Row:
     return to_row(follow_up, follow_ups)
 
 
-def _from_row(row: RowMapping) -> FollowUp:
-    return from_row(FollowUp, row)
-
-
 class SqlFollowUpRepository(OneRowRepository[FollowUp]):
     """SQL implementation of `FollowUpRepository`."""
 
     _mapping = AggregateMapping(
-        table=follow_ups, to_row=_to_row, from_row=_from_row, missing=FollowUpNotFound
+        table=follow_ups,
+        to_row=_to_row,
+        from_row=partial(from_row, FollowUp),
+        missing=FollowUpNotFound,
     )
 
     async def add_once(self, follow_up: FollowUp) -> bool:
@@ -109,8 +109,7 @@ class SqlFollowUpRepository(OneRowRepository[FollowUp]):
         return await self._all(follow_ups.c.conversation_id == conversation_id, text(IS_OPEN))
 
     async def move_to_real_chat(self, follow_up_id: FollowUpId) -> None:
-        values = {"tenant": self._tenant_id, "follow_up": follow_up_id}
-        await self._connection.execute(_MOVE_TO_REAL_CHAT, values)
+        await self._run(_MOVE_TO_REAL_CHAT, follow_up=follow_up_id)
 
     async def find_conversation(self, follow_up_id: FollowUpId) -> ConversationId | None:
         query = select(follow_ups.c.conversation_id).filter_by(
@@ -141,24 +140,17 @@ class SqlFollowUpRepository(OneRowRepository[FollowUp]):
         return found
 
     async def find_obstacle(self, follow_up: FollowUp) -> SkipReason | None:
-        values = {
-            "tenant": self._tenant_id,
-            "follow_up": follow_up.id,
-            "conversation": follow_up.conversation_id,
-        }
-        reason = await self._connection.scalar(_OBSTACLE, values)
+        reason = await self._scalar(
+            _OBSTACLE, follow_up=follow_up.id, conversation=follow_up.conversation_id
+        )
         return SkipReason(reason) if reason else None
 
     async def find_rating_question(
         self, conversation_id: ConversationId, *, sent_at: datetime, reply_to: str | None
     ) -> FollowUp | None:
-        values = {
-            "tenant": self._tenant_id,
-            "conversation": conversation_id,
-            "sent_at": sent_at,
-            "reply_to": reply_to,
-        }
-        found = await self._connection.scalar(_RATING_QUESTION, values)
+        found = await self._scalar(
+            _RATING_QUESTION, conversation=conversation_id, sent_at=sent_at, reply_to=reply_to
+        )
         return await self.get(found) if found else None
 
 

@@ -1,6 +1,7 @@
 """SQL storage for labels."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import asdict
 from uuid import UUID
 
 from sqlalchemy import RowMapping, bindparam, update
@@ -15,7 +16,6 @@ from commerce_agent.domain.entities.label import (
 )
 from commerce_agent.domain.repositories.label_repository import LabelAssignment
 from commerce_agent.domain.value_objects.ids import LabelId
-from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
@@ -42,10 +42,6 @@ _APPLY = """
 """
 
 
-def _to_row(label: Label) -> Row:
-    return to_row(label, labels, but=("created_at",))
-
-
 def to_label(row: RowMapping) -> Label:
     return from_row(Label, row)
 
@@ -53,7 +49,7 @@ def to_label(row: RowMapping) -> Label:
 class SqlLabelRepository(OneRowRepository[Label]):
     _mapping = AggregateMapping(
         table=labels,
-        to_row=_to_row,
+        to_row=lambda label: to_row(label, labels, but=("created_at",)),
         from_row=to_label,
         missing=LabelNotFound,
         refusals={"uq_labels_tenant_id_name": LabelNameTaken},
@@ -75,21 +71,11 @@ class SqlLabelRepository(OneRowRepository[Label]):
     async def apply(
         self, labels: Collection[ConversationLabel], *, batch_id: UUID
     ) -> Sequence[LabelAssignment]:
-        rows = [
-            {
-                "id": new_id(),
-                "conversation_id": label.conversation_id,
-                "label_id": label.label_id,
-                "applied_by": label.applied_by,
-                "actor": label.actor,
-                "reason": label.reason,
-                "confidence": label.confidence,
-            }
-            for label in labels
-        ]
-        params = {"tenant": self._tenant_id, "batch": batch_id, "labels": rows}
+        rows = [asdict(label) | {"id": new_id()} for label in labels]
         put_on = self._visibility.query(_APPLY).bindparams(bindparam("labels", type_=JSONB))
-        return [LabelAssignment(*row) for row in await self._connection.execute(put_on, params)]
+        return [
+            LabelAssignment(*row) for row in await self._run(put_on, batch=batch_id, labels=rows)
+        ]
 
     async def take_off(
         self, conversation_id: ConversationId, label_id: LabelId, *, actor: str

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import asdict
 
-from sqlalchemy import RowMapping, update
+from sqlalchemy import RowMapping
 
 from commerce_agent.domain.entities.quick_reply import (
     QuickReply,
@@ -44,8 +44,4 @@ class SqlQuickReplyRepository(OneRowRepository[QuickReply]):
         return await self._all(quick_replies.c.active)
 
     async def count_use(self, reply: QuickReply) -> None:
-        await self._connection.execute(
-            update(quick_replies)
-            .where(quick_replies.c.tenant_id == self._tenant_id, quick_replies.c.id == reply.id)
-            .values(used=quick_replies.c.used + 1)
-        )
+        await self._update_rows(quick_replies, {"id": reply.id}, used=quick_replies.c.used + 1)

@@ -3,7 +3,7 @@
 from typing import Any, Final
 from uuid import UUID
 
-from sqlalchemy import RowMapping, func, select, text
+from sqlalchemy import func, select, text
 
 from commerce_agent.application.queries.knowledge_queries import EntryRow, QuestionRow
 from commerce_agent.application.queries.page import Page, Paging
@@ -67,7 +67,7 @@ class SqlKnowledgeQueries(SqlQueries):
         columns = (column for column in entry if column is not entry.text)
         query = select(*columns, excerpt).where(entry.tenant_id == tenant_id)
         page = await self._select_page(tenant_id, query, limit, cursor, entry=entry.id.desc())
-        return page.map(_entry_row)
+        return page.map(lambda row: from_row(EntryRow, row))
 
     async def entry(self, tenant_id: TenantId, entry_id: KnowledgeId) -> KnowledgeEntry:
         """Raises `EntryNotFound`."""
@@ -80,8 +80,7 @@ class SqlKnowledgeQueries(SqlQueries):
         """List unanswered questions, newest first. Raises `BadCursor`, `BadLimit`."""
         paging = Paging(limit, cursor or None, question=UUID)
         before = paging.after.get("question", _LAST_ID)
-        values = {"tenant": tenant_id, "before": before, "limit": paging.fetch_limit}
-        found = await self._execute(tenant_id, _QUESTIONS, values)
+        found = await self._run(tenant_id, _QUESTIONS, before=before, limit=paging.fetch_limit)
         return paging.page([_question_row(**row) for row in found.mappings()], lambda row: [row.id])
 
     async def count_questions(self, tenant_id: TenantId) -> int:
@@ -90,10 +89,6 @@ class SqlKnowledgeQueries(SqlQueries):
         query = select(func.count(asked.topic.distinct())).where(asked.tenant_id == tenant_id)
         count: int = (await self._execute(tenant_id, query)).scalar_one()
         return count
-
-
-def _entry_row(row: RowMapping) -> EntryRow:
-    return from_row(EntryRow, row)
 
 
 def _question_row(

@@ -2,10 +2,12 @@
 
 from collections.abc import Sequence
 from datetime import datetime
+from functools import partial
 from typing import Final
+from uuid import UUID
 
 from pydantic import TypeAdapter
-from sqlalchemy import ColumnElement, RowMapping, Table, delete, exists, func, insert, select, text
+from sqlalchemy import ColumnElement, Table, delete, exists, func, insert, select, text
 from sqlalchemy import text as sql
 
 from commerce_agent.application.ports.knowledge import AskedQuestion, QuestionNotFound
@@ -17,8 +19,7 @@ from commerce_agent.domain.entities.knowledge import (
     ReplyCorrection,
 )
 from commerce_agent.domain.services.knowledge.passages import Passage, passages_of
-from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
-from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.domain.value_objects.ids import QuestionId
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
@@ -52,20 +53,15 @@ _INSERT_PASSAGES: Final = text(
 )
 
 
-def _to_row(entry: KnowledgeEntry) -> Row:
-    return to_row(entry, knowledge_entries)
-
-
-def _to_entry(row: RowMapping) -> KnowledgeEntry:
-    return from_row(KnowledgeEntry, row)
-
-
 class SqlKnowledgeRepository(OneRowRepository[KnowledgeEntry]):
     _mapping = AggregateMapping(
-        table=knowledge_entries, to_row=_to_row, from_row=_to_entry, missing=EntryNotFound
+        table=knowledge_entries,
+        to_row=lambda entry: to_row(entry, knowledge_entries),
+        from_row=partial(from_row, KnowledgeEntry),
+        missing=EntryNotFound,
     )
 
-    async def find(self, entry_id: KnowledgeId) -> KnowledgeEntry | None:
+    async def find(self, entry_id: UUID) -> KnowledgeEntry | None:
         return await self._first(knowledge_entries.c.id == entry_id)
 
     async def find_page(self, url: str) -> KnowledgeEntry | None:
@@ -104,17 +100,14 @@ class SqlKnowledgeRepository(OneRowRepository[KnowledgeEntry]):
         await self.flush()  # locks the entry's row, so concurrent edits cannot mix their passages
         await self._delete(knowledge_terms, entry)
         await self._delete(knowledge_passages, entry)
-        await self._connection.execute(
+        await self._run(
             _INSERT_PASSAGES,
-            {
-                "tenant": self._tenant_id,
-                "entry": entry.id,
-                "lengths": [passage.length for passage in passages],
-                "texts": [passage.text for passage in passages],
-                "positions": [at for at, passage in enumerate(passages) for _ in passage.terms],
-                "counts": [count for passage in passages for count in passage.terms.values()],
-                "terms": [term for passage in passages for term in passage.terms],
-            },
+            entry=entry.id,
+            lengths=[passage.length for passage in passages],
+            texts=[passage.text for passage in passages],
+            positions=[at for at, passage in enumerate(passages) for _ in passage.terms],
+            counts=[count for passage in passages for count in passage.terms.values()],
+            terms=[term for passage in passages for term in passage.terms],
         )
 
     async def corrections(self, chat: ConversationId) -> list[ReplyCorrection]:
@@ -192,7 +185,7 @@ class SqlUnansweredQuestions(TenantStore):
         return first
 
     async def take(self, question_id: QuestionId) -> Sequence[AskedQuestion]:
-        rows = await self._connection.execute(_TAKE, {"tenant": self._tenant_id, "id": question_id})
+        rows = await self._run(_TAKE, id=question_id)
         if asked := [AskedQuestion(*row) for row in rows]:
             return asked
         raise QuestionNotFound

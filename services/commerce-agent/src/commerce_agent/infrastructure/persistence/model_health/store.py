@@ -24,8 +24,9 @@ from commerce_agent.infrastructure.persistence.base.repository import TenantStor
 from commerce_agent.infrastructure.persistence.tables import conversations, messages
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from llm_worker.infrastructure.persistence.llm_budget_repository import SqlLLMBudgetRepository
-from shared.health.problems import ModelFault, ModelRole
+from shared.health.problems import ModelRole
 from shared.kernel.ids import ConversationId
+from shared.persistence.mapping import from_row
 from shared.persistence.tables import ACTIVITY, domain_events, model_health, sends
 
 _WAITS_FOR_MODEL: Final = or_(
@@ -65,20 +66,11 @@ class SqlModelHealthStore(TenantStore):
         await self._connection.execute(insert(model_health).values(key).on_conflict_do_nothing())
         query = select(model_health).filter_by(**key).with_for_update()
         row = (await self._connection.execute(query)).one()
-        return ModelHealth(
+        return from_row(
+            ModelHealth,
+            row._mapping,
             role=role,
-            description=ModelDescription(
-                model=row.model,
-                is_platform_model=row.is_platform_model,
-                retires_on=row.retires_on,
-                successor=row.successor,
-            ),
-            check_at=row.check_at,
-            fault=row.fault and ModelFault(row.fault),
-            failing_since=row.failing_since,
-            recovered_at=row.recovered_at,
-            is_outage=row.is_outage,
-            is_suspect=row.is_suspect,
+            description=from_row(ModelDescription, row._mapping),
         )
 
     async def save(self, health: ModelHealth) -> None:

@@ -6,7 +6,7 @@ from dataclasses import asdict
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import RowMapping, Select, func, select, update
+from sqlalchemy import RowMapping, Select, func, select
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.domain.entities.money_account import (
@@ -75,16 +75,14 @@ class SqlMoneyAccountRepository(TenantStore):
         return to_account(row)
 
     async def save(self, account: MoneyAccount) -> None:
-        await self._connection.execute(
-            update(money_accounts)
-            .filter_by(tenant_id=self._tenant_id, id=account.id)
-            .values(
-                name=account.name,
-                opening_balance=account.opening_balance,
-                opening_day=account.opening_day,
-                is_hidden=account.is_hidden,
-                payout_days=account.payout_days,
-            )
+        await self._update_rows(
+            money_accounts,
+            {"id": account.id},
+            name=account.name,
+            opening_balance=account.opening_balance,
+            opening_day=account.opening_day,
+            is_hidden=account.is_hidden,
+            payout_days=account.payout_days,
         )
 
     async def book(self, entry: AccountEntry) -> AccountEntry | None:

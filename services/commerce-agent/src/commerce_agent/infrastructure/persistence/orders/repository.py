@@ -12,7 +12,6 @@ from sqlalchemy import (
     Select,
     and_,
     bindparam,
-    delete,
     exists,
     func,
     insert,
@@ -21,7 +20,6 @@ from sqlalchemy import (
     or_,
     select,
     text,
-    update,
 )
 from sqlalchemy.dialects.postgresql import array
 from sqlalchemy.dialects.postgresql import insert as upsert
@@ -34,13 +32,11 @@ from commerce_agent.domain.entities.orders.line import OrderLine
 from commerce_agent.domain.entities.orders.write_off import WriteOff
 from commerce_agent.domain.services.pricing import NO_TERMS, PriceTerms
 from commerce_agent.domain.value_objects.catalogue.options import ChosenOption
-from commerce_agent.domain.value_objects.catalogue.prices import PriceKind
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import (
     WALK_IN,
     CustomerId,
     OrderId,
-    ProductId,
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
@@ -315,21 +311,15 @@ class SqlOrderRepository(TenantStore):
         await self._connection.execute(months.order_by(order_numbers.c.month).with_for_update())
 
     async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:
-        await self._connection.execute(
-            update(orders)
-            .where(orders.c.tenant_id == self._tenant_id, orders.c.customer_id == source)
-            .values(customer_id=target)
-        )
+        await self._update_rows(orders, {"customer_id": source}, customer_id=target)
 
     async def save_version(self, order_id: OrderId) -> UUID:
         version_id = new_id()
-        values = {"tenant": self._tenant_id, "order": order_id, "version": version_id}
-        await self._connection.execute(SAVE_VERSION, values)
+        await self._run(SAVE_VERSION, order=order_id, version=version_id)
         return version_id
 
     async def drop_versions(self, order_id: OrderId) -> None:
-        statement = order_versions.delete().filter_by(tenant_id=self._tenant_id, order_id=order_id)
-        await self._connection.execute(statement)
+        await self._delete_rows(order_versions, order_id=order_id)
 
     async def ids_with_sibling(self, variant_id: VariantId, since: datetime) -> Sequence[OrderId]:
         values = {"tenant": self._tenant_id, "variant": variant_id, "since": since}
@@ -376,17 +366,15 @@ class SqlOrderRepository(TenantStore):
         # A customer has only one draft. So that their basket can stay, an order beside it is the
         # walk-in customer's until it is confirmed.
         customer_id = WALK_IN if order.is_beside_basket else order.customer_id
-        await self._connection.execute(
-            insert(orders).values(
-                tenant_id=self._tenant_id,
-                id=order.id,
-                customer_id=customer_id,
-                currency=order.currency,
-                created_at=order.created_at,
-                version=order.version,
-                derived_version=order.version,
-                **row,
-            )
+        await self._insert_row(
+            orders,
+            id=order.id,
+            customer_id=customer_id,
+            currency=order.currency,
+            created_at=order.created_at,
+            version=order.version,
+            derived_version=order.version,
+            **row,
         )
         await self._write_lines(order, lines, before=())
 
@@ -428,9 +416,7 @@ class SqlOrderRepository(TenantStore):
     ) -> None:
         """Replace all lines. An order has few."""
         if before:
-            await self._connection.execute(
-                delete(order_lines).filter_by(tenant_id=self._tenant_id, order_id=order.id)
-            )
+            await self._delete_rows(order_lines, order_id=order.id)
         if lines:
             await self._connection.execute(
                 insert(order_lines),
@@ -610,16 +596,13 @@ def _to_option(stored: Row) -> ChosenOption:
 
 
 def _to_line(row: Mapping[Any, Any], currency: str) -> OrderLine:
-    return OrderLine(
+    return from_row(
+        OrderLine,
+        row,
         variant_id=VariantId(row["variant_id"] or row["custom_id"]),
-        product_id=ProductId(row["product_id"]),
-        sku=row["sku"],
-        name=row["name"],
         unit_price=Price.of(row["unit_price"], currency),
         quantity=exact(row["quantity"]),
         options=tuple(map(_to_option, row["options"])),
-        note=row["note"],
-        price_kind=PriceKind(row["price_kind"]),
         saving=exact(row["saving"]),
         unit=to_unit(row),
         pack=to_pack(row),

@@ -1,9 +1,9 @@
 """SQL storage for payment accounts."""
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
+from functools import partial
 
-from sqlalchemy import delete, update
+from sqlalchemy import delete
 from sqlalchemy.exc import IntegrityError
 
 from commerce_agent.domain.entities.payments.account import (
@@ -31,17 +31,13 @@ def _to_row(account: PaymentAccount) -> Row:
     return to_row(account, payment_accounts, but=but)
 
 
-def _to_account(row: Mapping[Any, Any]) -> PaymentAccount:
-    return from_row(PaymentAccount, row)
-
-
 class SqlPaymentAccountRepository(OneRowRepository[PaymentAccount]):
     """SQL repository for one tenant's payment accounts, inside a transaction."""
 
     _mapping = AggregateMapping(
         table=payment_accounts,
         to_row=_to_row,
-        from_row=_to_account,
+        from_row=partial(from_row, PaymentAccount),
         missing=PaymentAccountNotFound,
         refusals={
             "uq_payment_accounts_tenant_id_name": PaymentAccountNameTaken,
@@ -60,8 +56,9 @@ class SqlPaymentAccountRepository(OneRowRepository[PaymentAccount]):
             raise PaymentAccountInUse from error
 
     async def confirm_setup(self, account_id: PaymentAccountId) -> None:
-        own = update(payment_accounts).filter_by(tenant_id=self._tenant_id, id=account_id)
-        await self._connection.execute(own.filter_by(needs_setup=True).values(needs_setup=False))
+        await self._update_rows(
+            payment_accounts, {"id": account_id, "needs_setup": True}, needs_setup=False
+        )
 
     async def flush(self) -> list[DomainEvent]:
         with self._map_constraint_errors():

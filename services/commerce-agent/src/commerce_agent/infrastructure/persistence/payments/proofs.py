@@ -6,7 +6,7 @@ from datetime import datetime
 from functools import partial
 from typing import Any, NamedTuple
 
-from sqlalchemy import RowMapping, Select, delete, func, select, text, update
+from sqlalchemy import RowMapping, Select, func, select, text, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -108,12 +108,10 @@ class SqlPaymentProofStore(TenantStore):
         return list(await self._connection.scalars(query))
 
     async def is_downloading(self, customer_id: CustomerId) -> bool:
-        values = {"tenant": self._tenant_id, "customer": customer_id}
-        return await self._connection.scalar(_DOWNLOADING, values) is not None
+        return await self._scalar(_DOWNLOADING, customer=customer_id) is not None
 
     async def has_unfiled(self, customer_id: CustomerId, *, since: datetime) -> bool:
-        values = {"tenant": self._tenant_id, "customer": customer_id, "since": since}
-        return await self._connection.scalar(_UNFILED, values) is not None
+        return await self._scalar(_UNFILED, customer=customer_id, since=since) is not None
 
     async def reopen(self, order_id: OrderId, ids: Sequence[MessageId]) -> bool:
         statement = (
@@ -172,18 +170,15 @@ class SqlUnmatchedProofStore(TenantStore):
         await self._connection.execute(statement)
 
     async def leave_basket(self, basket: Order) -> None:
-        statement = update(unmatched).filter_by(
-            tenant_id=self._tenant_id, customer_id=basket.customer_id, basket_id=basket.id
+        await self._update_rows(
+            unmatched, {"customer_id": basket.customer_id, "basket_id": basket.id}, basket_id=None
         )
-        await self._connection.execute(statement.values(basket_id=None))
 
     async def remove(self, proof_id: MessageId) -> None:
-        statement = delete(unmatched).filter_by(tenant_id=self._tenant_id, id=proof_id)
-        await self._connection.execute(statement)
+        await self._delete_rows(unmatched, id=proof_id)
 
     async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:
-        statement = update(unmatched).filter_by(tenant_id=self._tenant_id, customer_id=source)
-        await self._connection.execute(statement.values(customer_id=target))
+        await self._update_rows(unmatched, {"customer_id": source}, customer_id=target)
 
 
 class SqlPaymentCheckQueries(SqlQueries):
@@ -204,7 +199,9 @@ class SqlPaymentCheckQueries(SqlQueries):
         key = {"id": proofs.c.id, "order": proofs.c.order_id}
         async with Transaction(self._database, tenant_id) as tx:
             page = await select_page(tx.connection, query, limit, cursor, **key)
-            found = await _overviews(tx.connection, tenant_id, page.map(_to_proof).data)
+            found = await _overviews(
+                tx.connection, tenant_id, [from_row(PaymentProof, row) for row in page.data]
+            )
         return Page(tuple(found), page.next_cursor)
 
     async def of_order(self, tenant_id: TenantId, order_id: OrderId) -> Sequence[ProofOverview]:
@@ -325,8 +322,4 @@ def _select(tenant_id: TenantId) -> Select[Any]:
 
 
 async def _read(connection: AsyncConnection, query: Select[Any]) -> list[PaymentProof]:
-    return [_to_proof(row) for row in (await connection.execute(query)).mappings()]
-
-
-def _to_proof(row: RowMapping) -> PaymentProof:
-    return PaymentProof(**{**row, "status": ProofStatus(row["status"])})
+    return [from_row(PaymentProof, row) for row in (await connection.execute(query)).mappings()]

@@ -14,7 +14,7 @@ from commerce_agent.application.ports.payments.stores import (
 )
 from commerce_agent.domain.value_objects.ids import PaymentId
 from commerce_agent.infrastructure.persistence.base.repository import TenantStore
-from shared.persistence.mapping import from_stored
+from shared.persistence.mapping import from_row, from_stored
 
 _NEXT = text(
     """
@@ -70,9 +70,6 @@ class SqlReconciliations(TenantStore):
 
 
 def to_reconciliation(row: Mapping[Any, Any]) -> Reconciliation:
-    return Reconciliation(
-        day=row["day"],
-        checked=row["checked"],
-        done_at=row["done_at"],
-        differences=from_stored(tuple[Difference, ...], row["differences"]),
+    return from_row(
+        Reconciliation, row, differences=from_stored(tuple[Difference, ...], row["differences"])
     )

@@ -67,26 +67,22 @@ class SqlPaymentAuditLog(TenantStore):
         *,
         asked_at: datetime,
     ) -> None:
-        await self._connection.execute(
-            insert(payment_events).values(
-                tenant_id=self._tenant_id,
-                id=new_id(),
-                payment_id=payment_id,
-                question=question.value,
-                asked_at=asked_at,
-                reference=transaction_status.reference,
-                state=transaction_status.state.value,
-                amount=transaction_status.amount.amount if transaction_status.amount else None,
-                currency=transaction_status.amount.currency if transaction_status.amount else None,
-                refunded=transaction_status.refunded.amount
-                if transaction_status.refunded
-                else None,
-                provider_id=transaction_status.provider_id,
-                is_production=transaction_status.is_production,
-                is_reference_inferred=transaction_status.is_reference_inferred,
-                # as text: JSONB would refuse characters that JSON may hold
-                raw=json.dumps(transaction_status.raw, default=str, separators=(",", ":")),
-            )
+        await self._insert_row(
+            payment_events,
+            id=new_id(),
+            payment_id=payment_id,
+            question=question.value,
+            asked_at=asked_at,
+            reference=transaction_status.reference,
+            state=transaction_status.state.value,
+            amount=transaction_status.amount.amount if transaction_status.amount else None,
+            currency=transaction_status.amount.currency if transaction_status.amount else None,
+            refunded=transaction_status.refunded.amount if transaction_status.refunded else None,
+            provider_id=transaction_status.provider_id,
+            is_production=transaction_status.is_production,
+            is_reference_inferred=transaction_status.is_reference_inferred,
+            # as text: JSONB would refuse characters that JSON may hold
+            raw=json.dumps(transaction_status.raw, default=str, separators=(",", ":")),
         )
 
     async def belongs_to_another(

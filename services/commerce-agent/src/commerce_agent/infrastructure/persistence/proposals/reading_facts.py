@@ -97,8 +97,7 @@ class SqlReadingFacts(TenantStore):
 
     async def has_product_named(self, words: Collection[str]) -> bool:
         query = " | ".join(f"'{word}':A" for word in words)  # A is the weight of the name
-        values = {"tenant": self._tenant_id, "query": query}
-        return bool(query and await self._connection.scalar(_HAS_PRODUCT, values))
+        return bool(query and await self._scalar(_HAS_PRODUCT, query=query))
 
     async def last_order_id(self, customer_id: CustomerId) -> OrderId | None:
         ordered_at = func.coalesce(orders.c.confirmed_at, orders.c.approval_requested_at)
@@ -115,7 +114,7 @@ class SqlReadingFacts(TenantStore):
         return bool(await self._connection.scalar(placed) or await self._connection.scalar(cards))
 
     async def has_proposal_program(self) -> bool:
-        if await self._connection.scalar(_HAS_PROPOSAL_KEY, {"tenant": self._tenant_id}):
+        if await self._scalar(_HAS_PROPOSAL_KEY):
             return True
         query = select(webhook_endpoints.c.events).filter_by(tenant_id=self._tenant_id, active=True)
         return any(

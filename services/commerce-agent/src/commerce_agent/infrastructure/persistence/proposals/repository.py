@@ -89,7 +89,7 @@ class SqlProposalRepository(OneRowRepository[Proposal]):
         super().__init__(connection, tenant_id)
         self._visibility = visibility
 
-    async def find(self, wanted: ProposalId) -> Proposal | None:
+    async def find(self, wanted: UUID) -> Proposal | None:
         return await self._first(proposals.c.id == wanted)
 
     async def recorded_as(self, record_id: UUID) -> Sequence[Proposal]:

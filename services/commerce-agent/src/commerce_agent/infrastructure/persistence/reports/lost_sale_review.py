@@ -56,8 +56,7 @@ class LostSaleReview:
                     execute = uow.tx.connection.execute
                     await execute(delete(lost_sales).where(_is_same_sale(conversation, chat.at)))
                     await execute(insert(lost_sales).values(row | loss._asdict()))
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """Leave the chat without a reason, so that the sweep does not find it again."""

@@ -141,10 +141,13 @@ class SqlMemberRepository(OneRowRepository[Member]):
 
     async def owners(self) -> int:
         await self._connection.execute(_LOCK_MEMBERS, {"tenant": str(self._tenant_id)})
-        return int(await self._connection.scalar(_OWNERS, {"tenant": self._tenant_id}) or 0)
+        return int(await self._scalar(_OWNERS) or 0)
 
     async def next_round_robin(self, team: str | None = None) -> Member | None:
         await self._connection.execute(_LOCK_MEMBERS, {"tenant": str(self._tenant_id)})
-        params = {"tenant": self._tenant_id, "team": team, "online": ONLINE_WINDOW}
-        row = (await self._connection.execute(_NEXT_ROUND_ROBIN, params)).mappings().one_or_none()
+        row = (
+            (await self._run(_NEXT_ROUND_ROBIN, team=team, online=ONLINE_WINDOW))
+            .mappings()
+            .one_or_none()
+        )
         return None if row is None else self._identity_map.load(to_member(row))

@@ -10,18 +10,16 @@ from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantNotFound
 from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.tenants.repository import to_restore
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database, SystemRole, system_transaction
+from shared.persistence.database import SystemRole, system_transaction
 from shared.persistence.mapping import from_row, from_stored
 from shared.persistence.tables import tenants
 
 
-class SqlTenantQueries:
+class SqlTenantQueries(SqlQueries):
     """SQL implementation of `TenantQueries`. Each call is a transaction as the operator role."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def get(self, tenant_id: TenantId) -> TenantRow:
         return await self._one(tenants.c.id == tenant_id)

@@ -30,10 +30,6 @@ _LOCK_COUNTER = text(
 )
 
 
-def _board_row(board: TicketBoard) -> Row:
-    return to_row(board, ticket_boards, columns=board.columns)
-
-
 def to_board(row: RowMapping) -> TicketBoard:
     return from_row(TicketBoard, row, columns=from_stored(tuple[Column, ...], row["columns"]))
 
@@ -56,7 +52,7 @@ def to_template(row: RowMapping) -> TicketTemplate:
 class SqlTicketBoardRepository(OneRowRepository[TicketBoard]):
     _mapping = AggregateMapping(
         table=ticket_boards,
-        to_row=_board_row,
+        to_row=lambda board: to_row(board, ticket_boards, columns=board.columns),
         from_row=to_board,
         missing=BoardNotFound,
         refusals={
@@ -70,7 +66,7 @@ class SqlTicketBoardRepository(OneRowRepository[TicketBoard]):
         found = self._new_default() or await self._first(ticket_boards.c.is_default)
         if found is not None:
             return found
-        await self._connection.execute(_LOCK_COUNTER, {"tenant": self._tenant_id})
+        await self._run(_LOCK_COUNTER)
         found = await self._first(ticket_boards.c.is_default)  # may have been created concurrently
         if found is None:
             found = TicketBoard.create(

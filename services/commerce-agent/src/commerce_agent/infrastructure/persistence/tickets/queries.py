@@ -50,10 +50,8 @@ class SqlTicketQueries(SqlQueries):
 
     async def get(self, tenant_id: TenantId, ticket_id: TicketId) -> Ticket:
         """Raises `TicketNotFound`."""
-        found = await self._select(tenant_id, self._tickets(tenant_id, tickets.c.id == ticket_id))
-        if not found:
-            raise TicketNotFound
-        return to_ticket(found[0])
+        query = self._tickets(tenant_id, tickets.c.id == ticket_id)
+        return to_ticket(await self._get_row(tenant_id, query, TicketNotFound))
 
     async def list(
         self,
@@ -124,10 +122,7 @@ class SqlTicketQueries(SqlQueries):
     async def board(self, tenant_id: TenantId, board_id: BoardId) -> TicketBoard:
         """Raises `BoardNotFound`."""
         query = select(ticket_boards).filter_by(tenant_id=tenant_id, id=board_id)
-        found = await self._select(tenant_id, query)
-        if not found:
-            raise BoardNotFound
-        return to_board(found[0])
+        return to_board(await self._get_row(tenant_id, query, BoardNotFound))
 
     async def boards(self, tenant_id: TenantId) -> builtins.list[TicketBoard]:
         """List all boards, the default one first."""
@@ -141,10 +136,7 @@ class SqlTicketQueries(SqlQueries):
     async def template(self, tenant_id: TenantId, template_id: TicketTemplateId) -> TicketTemplate:
         """Raises `TicketTemplateNotFound`."""
         query = select(ticket_templates).filter_by(tenant_id=tenant_id, id=template_id)
-        found = await self._select(tenant_id, query)
-        if not found:
-            raise TicketTemplateNotFound
-        return to_template(found[0])
+        return to_template(await self._get_row(tenant_id, query, TicketTemplateNotFound))
 
     async def templates(self, tenant_id: TenantId) -> builtins.list[TicketTemplate]:
         """List all templates by name."""

@@ -3,7 +3,7 @@
 from dataclasses import asdict
 from typing import Any
 
-from sqlalchemy import RowMapping, bindparam, func, insert, select, text, update
+from sqlalchemy import RowMapping, bindparam, func, insert, select, text
 from sqlalchemy.dialects.postgresql import insert as upsert
 from sqlalchemy.types import Text
 
@@ -22,9 +22,11 @@ from commerce_agent.domain.value_objects.ids import BoardId, CustomerId, OrderId
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from commerce_agent.infrastructure.persistence.base.identity_map import (
-    IdentityMap,
     Row,
-    write_changes,
+)
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
 )
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.trial import not_test_customer
@@ -76,24 +78,56 @@ _CLOCKS = ("first_reply", "resolution")
 _CLOCK_FIELDS = ("target", "due_at", "left", "warned_at", "breached_at")
 
 
-class SqlTicketRepository:
+def _event_body(event: TicketEvent) -> dict[str, Any]:
+    return {k: v for k, v in event.body().items() if k not in ("ticket_id", "actor")}
+
+
+def _to_row(ticket: Ticket) -> Row:
+    return to_row(
+        ticket,
+        tickets,
+        but=("number", "opened_by", "source_key", "created_at", "updated_at", "rank"),
+        system_text=ticket.system_text and asdict(ticket.system_text),
+        checklist=[{"text": item.text, "done": item.done} for item in ticket.checklist],
+        **asdict(ticket.links),
+        **{
+            f"{name}_{field}": getattr(getattr(ticket, name), field, None)
+            for name in _CLOCKS
+            for field in _CLOCK_FIELDS
+        },
+    )
+
+
+def to_ticket(row: RowMapping) -> Ticket:
+    clocks = {name: _to_clock(row, name) for name in _CLOCKS}
+    return from_row(
+        Ticket,
+        row,
+        links=from_row(TicketLinks, row),
+        checklist=tuple(ChecklistItem(item["text"], item["done"]) for item in row["checklist"]),
+        system_text=row["system_text"] and SystemText(**row["system_text"]),
+        first_reply=clocks["first_reply"],
+        resolution=clocks["resolution"],
+    )
+
+
+def _to_clock(row: RowMapping, name: str) -> SlaClock | None:
+    if row[f"{name}_target"] is None:
+        return None
+    return SlaClock(**{field: row[f"{name}_{field}"] for field in _CLOCK_FIELDS})
+
+
+class SqlTicketRepository(OneRowRepository[Ticket]):
     """SQL repository for one tenant's tickets. Tickets of hidden conversations are not found."""
 
+    _mapping = AggregateMapping(
+        table=tickets, to_row=_to_row, from_row=to_ticket, missing=TicketNotFound
+    )
+
     def __init__(self, tx: Transaction, visibility: VisibilityFilter = EVERYTHING) -> None:
+        super().__init__(tx.connection, tx.tenant_id)
         self._tx = tx
-        self._connection = tx.connection
-        self._tenant_id = tx.tenant_id
         self._is_visible = visibility.allows(tickets)
-        self._identity_map: IdentityMap[Ticket] = IdentityMap(_to_row)
-
-    async def get(self, ticket_id: TicketId) -> Ticket:
-        ticket = await self.find(ticket_id)
-        if ticket is None:
-            raise TicketNotFound
-        return ticket
-
-    async def find(self, ticket_id: TicketId) -> Ticket | None:
-        return self._identity_map.find(ticket_id) or await self._first(tickets.c.id == ticket_id)
 
     async def conversation_of(self, ticket_id: TicketId) -> ConversationId | None:
         query = select(tickets.c.conversation_id).where(
@@ -141,8 +175,7 @@ class SqlTicketRepository:
         return new or await self._first(tickets.c.source_key == source_key)
 
     async def next_number(self, customer_id: CustomerId | None = None) -> int:
-        values = {"tenant": self._tenant_id, "customer": customer_id}
-        if customer_id is None or await self._connection.scalar(_IS_REAL_CUSTOMER, values):
+        if customer_id is None or await self._scalar(_IS_REAL_CUSTOMER, customer=customer_id):
             return await self._lock_counter(step=1)
         await self._lock_counter(step=0)
         stored = select(func.max(tickets.c.number)).filter_by(tenant_id=self._tenant_id)
@@ -160,34 +193,23 @@ class SqlTicketRepository:
 
     async def comment(self, ticket: Ticket, comment: Comment) -> None:
         row = to_row(comment, ticket_comments, ticket_id=ticket.id, body=comment.text)
-        await self._connection.execute(
-            insert(ticket_comments).values(tenant_id=self._tenant_id, id=comment.id, **row)
-        )
+        await self._insert_row(ticket_comments, id=comment.id, **row)
 
     async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:
-        await self._connection.execute(
-            update(tickets)
-            .where(tickets.c.tenant_id == self._tenant_id, tickets.c.customer_id == source)
-            .values(customer_id=target)
-        )
-
-    def add(self, ticket: Ticket) -> None:
-        self._identity_map.add(ticket)
+        await self._update_rows(tickets, {"customer_id": source}, customer_id=target)
 
     async def flush(self) -> list[DomainEvent]:
         for ticket in self._identity_map.new():
-            await self._connection.execute(
-                insert(tickets).values(
-                    tenant_id=self._tenant_id,
-                    id=ticket.id,
-                    number=ticket.number,
-                    opened_by=ticket.opened_by,
-                    source_key=ticket.source_key,
-                    created_at=ticket.created_at,
-                    version=ticket.version,
-                    rank=self._last_rank(ticket.board_id),
-                    **_to_row(ticket),
-                )
+            await self._insert_row(
+                tickets,
+                id=ticket.id,
+                number=ticket.number,
+                opened_by=ticket.opened_by,
+                source_key=ticket.source_key,
+                created_at=ticket.created_at,
+                version=ticket.version,
+                rank=self._last_rank(ticket.board_id),
+                **_to_row(ticket),
             )
             await self._schedule_timer(ticket)
         for ticket, changes, _ in self._identity_map.changed():
@@ -196,12 +218,8 @@ class SqlTicketRepository:
                 changes["rank"] = self._last_rank(ticket.board_id)
             if "next_at" in changes:
                 await self._schedule_timer(ticket)
-            await write_changes(
-                self._connection,
-                tickets,
-                tenant_id=self._tenant_id,
-                aggregate=ticket,
-                changes=changes | {"updated_at": func.platform_now()},
+            await self._write_changes(
+                tickets, ticket, changes | {"updated_at": func.platform_now()}
             )
         events = self._identity_map.settle()
         await self._write_history(events)
@@ -243,10 +261,6 @@ class SqlTicketRepository:
             ]
             await self._connection.execute(insert(ticket_events), rows)
 
-    async def _first(self, where: Any) -> Ticket | None:
-        found = await self._all(where)
-        return found[0] if found else None
-
     async def _all(self, *where: Any) -> list[Ticket]:
         query = (
             select(tickets)
@@ -256,42 +270,3 @@ class SqlTicketRepository:
         )
         rows = (await self._connection.execute(query)).mappings()
         return [self._identity_map.load(to_ticket(row)) for row in rows]
-
-
-def _event_body(event: TicketEvent) -> dict[str, Any]:
-    return {k: v for k, v in event.body().items() if k not in ("ticket_id", "actor")}
-
-
-def _to_row(ticket: Ticket) -> Row:
-    return to_row(
-        ticket,
-        tickets,
-        but=("number", "opened_by", "source_key", "created_at", "updated_at", "rank"),
-        system_text=ticket.system_text and asdict(ticket.system_text),
-        checklist=[{"text": item.text, "done": item.done} for item in ticket.checklist],
-        **asdict(ticket.links),
-        **{
-            f"{name}_{field}": getattr(getattr(ticket, name), field, None)
-            for name in _CLOCKS
-            for field in _CLOCK_FIELDS
-        },
-    )
-
-
-def to_ticket(row: RowMapping) -> Ticket:
-    clocks = {name: _to_clock(row, name) for name in _CLOCKS}
-    return from_row(
-        Ticket,
-        row,
-        links=from_row(TicketLinks, row),
-        checklist=tuple(ChecklistItem(item["text"], item["done"]) for item in row["checklist"]),
-        system_text=row["system_text"] and SystemText(**row["system_text"]),
-        first_reply=clocks["first_reply"],
-        resolution=clocks["resolution"],
-    )
-
-
-def _to_clock(row: RowMapping, name: str) -> SlaClock | None:
-    if row[f"{name}_target"] is None:
-        return None
-    return SlaClock(**{field: row[f"{name}_{field}"] for field in _CLOCK_FIELDS})

@@ -28,7 +28,7 @@ from commerce_agent.infrastructure.persistence.turns.journal_codec import (
 from llm_worker.infrastructure.persistence.llm_usage import add_usage_sql
 from shared.kernel.ids import ConversationId, TenantId, new_id
 from shared.persistence.database import Database
-from shared.persistence.driver.prepared import Prepared, Record
+from shared.persistence.driver.prepared import Prepared
 from shared.persistence.driver.single_statement import SingleStatement
 
 MAX_HANDLES: Final = 1000
@@ -151,7 +151,7 @@ class SqlTurnStore(TenantStore):
         lease_epoch: int,
     ) -> OpenTurn:
         turn_id = TurnId(new_id())
-        await self._execute(
+        await self._fetch(
             _BEGIN,
             turn=turn_id,
             conversation=conversation_id,
@@ -176,7 +176,7 @@ class SqlTurnStore(TenantStore):
         self, turn_id: TurnId, entries: Sequence[JournalEntry], *, lease_epoch: int
     ) -> None:
         steps = [_step(entry) for entry in entries]
-        await self._execute(_APPEND, turn=turn_id, steps=steps, epoch=lease_epoch)
+        await self._fetch(_APPEND, turn=turn_id, steps=steps, epoch=lease_epoch)
 
     async def find_result(self, turn_id: TurnId, *, step: int, call: int) -> ToolResultStep | None:
         found = await self._connection.execute(
@@ -203,11 +203,7 @@ class SqlTurnStore(TenantStore):
         return bool(await self._connection.scalar(select(new_facts.exists())))
 
     async def count_discard(self, turn_id: TurnId) -> None:
-        await self._connection.execute(
-            update(turns)
-            .where(turns.c.tenant_id == self._tenant_id, turns.c.id == turn_id)
-            .values(discards=turns.c.discards + 1)
-        )
+        await self._update_rows(turns, {"id": turn_id}, discards=turns.c.discards + 1)
 
     async def end(
         self,
@@ -243,16 +239,11 @@ class SqlTurnStore(TenantStore):
             await self._connection.execute(insert(turns).values(id=new_id(), **own, **row))
 
     async def end_open(self, conversation_id: ConversationId, outcome: TurnOutcome) -> None:
-        await self._execute(_END_OPEN, conversation=conversation_id, outcome=outcome.value)
+        await self._fetch(_END_OPEN, conversation=conversation_id, outcome=outcome.value)
 
     async def show(self, conversation_id: ConversationId, handles: Sequence[AnyHandle]) -> None:
         if handles:
-            await self._execute(
-                _ADD_HANDLES, conversation=conversation_id, **_handle_params(handles)
-            )
-
-    async def _execute(self, statement: Prepared, **values: Any) -> Sequence[Record]:
-        return await statement.fetch(self._connection, {"tenant": self._tenant_id, **values})
+            await self._fetch(_ADD_HANDLES, conversation=conversation_id, **_handle_params(handles))
 
 
 async def commit_step(

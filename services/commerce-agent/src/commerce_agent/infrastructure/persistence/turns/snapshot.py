@@ -176,15 +176,14 @@ class SqlTurnSnapshotReader(TenantStore):
     async def read(
         self, conversation: Conversation, *, known_stamp: str | None, history: int
     ) -> TurnSnapshot:
-        values = {
-            "tenant": self._tenant_id,
-            "conversation": conversation.id,
-            "known": known_stamp,
-            "limit": history,
-            "replies_within": LOOP_WINDOW,
-            "turns_within": _TURNS_WITHIN,
-        }
-        found = await _SNAPSHOT.fetch(self._connection, values)
+        found = await self._fetch(
+            _SNAPSHOT,
+            conversation=conversation.id,
+            known=known_stamp,
+            limit=history,
+            replies_within=LOOP_WINDOW,
+            turns_within=_TURNS_WITHIN,
+        )
         if not found:
             raise ConversationNotFound(conversation=str(conversation.id))
         [row] = found
@@ -221,7 +220,7 @@ class SqlTurnSnapshotReader(TenantStore):
 
     async def catalogue(self, max_variants: int) -> tuple[ListedVariant, ...]:
         query = text(catalogue_sql(max_variants))
-        return to_catalogue(await self._connection.scalar(query, {"tenant": self._tenant_id}))
+        return to_catalogue(await self._scalar(query))
 
     async def accepts_images(self, llm_config_name: str) -> bool:
         return bool(await self._connection.scalar(_MODEL, {"name": llm_config_name}))

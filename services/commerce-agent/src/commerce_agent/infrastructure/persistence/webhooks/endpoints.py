@@ -40,6 +40,14 @@ _MAX_ENDPOINTS: Final = 20
 _EVENT_BATCH_SIZE: Final = 500
 """Events read per transaction."""
 _MAX_REPLAYED: Final = 1000
+REPLAYED = {
+    "state": "pending",
+    "round": webhook_deliveries.c.round + 1,
+    "failures": 0,
+    "next_at": NOW,
+    "finished_at": None,
+}
+"""The columns of a delivery that starts its retry schedule again."""
 _ENDPOINT_COLUMNS = [webhook_endpoints.c[each.name] for each in fields(EndpointRow)]
 _DELIVERY_COLUMNS = [webhook_deliveries.c[each.name] for each in fields(DeliveryRow)]
 
@@ -108,7 +116,7 @@ class SqlWebhookEndpoints:
             .order_by(webhook_endpoints.c.id)
         )
         async with Transaction(self.database, tenant_id) as tx:
-            return [_endpoint(row) for row in await tx.connection.execute(query)]
+            return [EndpointRow(**row._mapping) for row in await tx.connection.execute(query)]
 
     async def get(self, tenant_id: TenantId, endpoint_id: UUID) -> EndpointRow:
         """Raises `WebhookEndpointNotFound`."""
@@ -260,13 +268,7 @@ class SqlWebhookEndpoints:
         replay = (
             update(webhook_deliveries)
             .where(webhook_deliveries.c.tenant_id == tenant_id, webhook_deliveries.c.id.in_(failed))
-            .values(
-                state="pending",
-                round=webhook_deliveries.c.round + 1,
-                failures=0,
-                next_at=NOW,
-                finished_at=None,
-            )
+            .values(REPLAYED)
             .returning(webhook_deliveries.c.id)
         )
         async with Transaction(self.database, tenant_id) as tx:
@@ -361,15 +363,11 @@ async def _read(tx: Transaction, endpoint_id: UUID, *, lock: bool = False) -> En
     row = (await tx.connection.execute(query.with_for_update() if lock else query)).one_or_none()
     if row is None:
         raise WebhookEndpointNotFound
-    return _endpoint(row)
+    return EndpointRow(**row._mapping)
 
 
 def _update_endpoint(tx: Transaction, endpoint_id: UUID) -> Any:
     return update(webhook_endpoints).filter_by(tenant_id=tx.tenant_id, id=endpoint_id)
-
-
-def _endpoint(row: Row[Any]) -> EndpointRow:
-    return EndpointRow(**row._mapping)
 
 
 def _validate_url(url: str, hosts: AllowedHosts | None) -> str:

@@ -1,10 +1,9 @@
 """SQL queries to list and replay webhook deliveries."""
 
 from collections.abc import Sequence
-from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, select, update
+from sqlalchemy import ColumnElement, select, update
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.webhook_delivery_queries import (
@@ -15,8 +14,8 @@ from commerce_agent.application.queries.webhook_delivery_queries import (
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.tables import webhook_attempts, webhook_deliveries
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import webhook_delivery_task
+from commerce_agent.infrastructure.persistence.webhooks.endpoints import REPLAYED
 from shared.kernel.ids import TenantId
-from shared.persistence.metadata import NOW
 from shared.persistence.unit_of_work import Transaction
 
 _MAX_ATTEMPTS = 100
@@ -72,7 +71,7 @@ class SqlWebhookDeliveries(SqlQueries):
                 DeliveryAttemptRow(**each._mapping)
                 for each in await tx.connection.execute(attempts)
             ]
-        return _delivery(row), attempt_rows
+        return DeliveryRow(**row._mapping), attempt_rows
 
     async def replay(self, tenant_id: TenantId, delivery_id: UUID) -> DeliveryRow:
         """Resend a delivery now, in any state, and restart its retry schedule.
@@ -82,13 +81,7 @@ class SqlWebhookDeliveries(SqlQueries):
         replay = (
             update(webhook_deliveries)
             .where(*_by_id(tenant_id, delivery_id))
-            .values(
-                state="pending",
-                round=webhook_deliveries.c.round + 1,
-                failures=0,
-                next_at=NOW,
-                finished_at=None,
-            )
+            .values(REPLAYED)
             .returning(*_DELIVERY_COLUMNS)
         )
         async with Transaction(self._database, tenant_id) as tx:
@@ -97,12 +90,8 @@ class SqlWebhookDeliveries(SqlQueries):
                 raise WebhookDeliveryNotFound
             await tx.enqueue(webhook_delivery_task(row.job_id, row.id))
             await tx.commit()
-        return _delivery(row)
+        return DeliveryRow(**row._mapping)
 
 
 def _by_id(tenant_id: TenantId, delivery_id: UUID) -> tuple[ColumnElement[bool], ...]:
     return (webhook_deliveries.c.tenant_id == tenant_id, webhook_deliveries.c.id == delivery_id)
-
-
-def _delivery(row: Row[Any]) -> DeliveryRow:
-    return DeliveryRow(**row._mapping)

@@ -12,6 +12,7 @@ from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId, VariantId
+from commerce_agent.domain.value_objects.orders.corrections import ItemChange
 from commerce_agent.domain.value_objects.tenants.role import Right
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Scope
@@ -232,17 +233,11 @@ async def set_order_item(
     if not steps or not others:
         order = await orders.set_quantity(tenant, order_id, variant_id, steps)
         return await responses.one(order)
-    options = None if body.options is None else [each.request() for each in body.options]
-    order = await orders.exchange(
-        tenant,
-        order_id,
-        variant_id,
-        quantity=steps,
-        options=options,
-        note=body.note,
-        name=body.name,
-        unit_price=body.price(),
+    options = None if body.options is None else tuple(each.request() for each in body.options)
+    change = ItemChange(
+        quantity=steps, options=options, note=body.note, name=body.name, unit_price=body.price()
     )
+    order = await orders.exchange(tenant, order_id, variant_id, change)
     return await responses.one(order)
 
 

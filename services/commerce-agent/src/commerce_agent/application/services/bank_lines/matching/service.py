@@ -148,8 +148,7 @@ class BankLineService:
             await self._automatic.match_with_balance(claim.tenant_id, line_id, amount)
         async with self.uow(claim.tenant_id) as uow:
             await search_again(uow)
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def account_numbers(self, tenant_id: TenantId) -> dict[UUID, str]:
         async with self.uow(tenant_id) as uow:

@@ -73,8 +73,7 @@ class ListReading:
             await self.store.save(run)
 
         async with self.uow(claim.tenant_id) as uow:
-            uow.tx.finish_with_commit(claim)
-            await uow.commit()
+            await uow.commit_task(claim)
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         if run := await self._waiting_run(claim):
