@@ -538,10 +538,10 @@ async def test_a_batch_counts_where_its_jobs_stand(work: OPEN, test_database: Te
     async with work() as unit:
         batch = await unit.jobs.get_batch(made.batch_id)
 
+    assert batch.finished == 2
     assert batch == replace(
         made,
         job_ids=(),  # only the answer to its submission names them
-        finished=2,
         counts={
             JobStatus.COMPLETED: 1,
             JobStatus.FAILED: 1,
