@@ -110,7 +110,7 @@ abandon_upgrade() {
     ignore_interruptions
     (umask 077 && docker compose logs --no-color --tail 200 $SERVICES waha >$FAILURE_LOG 2>&1) || true
     undo_upgrade || fail "$NOT_UNDONE"
-    fail "The upgrade failed. The previous release is running again, and nothing was lost." \
+    fail "The upgrade failed. The previous release is running again, ${lost:-and nothing was lost}." \
         "The services' log is in $FAILURE_LOG. Run 'make deploy' again once it is corrected."
 }
 
@@ -146,9 +146,11 @@ upgrade() {
     run_trial || fail "The new release did not pass its checks."
     end_trial
     # Last, because going back with WAHA loses the messages that the new one has received.
-    replace_waha || fail "WAHA was not upgraded."
-
     ignore_interruptions
+    replace_waha || {
+        lost="but WhatsApp messages that arrived while the new WAHA ran may be only on the phones"
+        fail "WAHA was not upgraded."
+    }
     open_database
     trap - EXIT
     record_release "$(release)"

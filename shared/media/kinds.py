@@ -56,7 +56,9 @@ def file_type(data: bytes) -> str | None:
     """
     if data.startswith(b"PK\x03\x04"):
         return _office_type(data)
-    found = chardet.detect(data, include_encodings=_TEXT_ENCODINGS, no_match_encoding=None)
+    found = chardet.detect(
+        data, max_bytes=len(data) + 1, include_encodings=_TEXT_ENCODINGS, no_match_encoding=None
+    )
     if found["encoding"]:
         return "text/plain" if data.strip() else None
     mimetype = found["mime_type"] or ""

@@ -19,6 +19,8 @@ _DROPPED = {
 _FILLED = {"remitted", "transaction_at", "collected_at"}
 _RESHAPED = {
     "tenants": {"selling", "delivery", "payment_settings"},
+    "llm_configs": {"omit_temperature"},
+    "products": {"option_groups"},
     "orders": {"delivery"},
     "order_versions": {"content"},
     "returns": {"lines"},
@@ -35,9 +37,12 @@ def migrated_columns(release, table, row):
     """The only values that a migration is meant to change."""
     if release is RELEASE_0_1:
         if table == "llm_configs" and row["tenant_id"] is None and row["provider"] != "offline":
-            return {"model", "price_in_per_million", "price_out_per_million"}  # retired seed models
+            # retired seed models
+            return {"model", "temperature", "price_in_per_million", "price_out_per_million"}
         if table == "conversations" and row["address"] == CHATS["paid"]:
             return {"state"}  # it was left in `payment` after its order was paid
+    if table == "llm_configs" and row.get("omit_temperature"):
+        return {"temperature"}
     if table == "customers" and release is RELEASE_0_3:
         return {"total_spent"}  # it counted shared money twice
     if table == "stock_movements" and row.get("receipt_id") and row["kind"] == "counted":

@@ -272,7 +272,6 @@ async def test_seed_rows_that_an_operator_changed_stay(postgres: PostgresForTest
     await migrate(database.owner_url)
 
     assert {tuple(row) for row in await database.fetch(SEEDS)} == before
-    assert await database.fetch("SELECT FROM llm_configs WHERE omit_temperature") == []
     await postgres.drop(database)
 
 

@@ -23,9 +23,13 @@ from ai_platform.errors import CommandFailed
 from ai_platform.standby import generations
 from shared.persistence.revision import require_stopped_services
 
+_OLDEST_REVISION: Final = "0209"
+"""Waiting work is settled on the backup's schema, and older ones lack columns for that."""
 _COUNTED: Final = {
-    "Orders": "orders WHERE created_at",
-    "Payments": "payments WHERE created_at",
+    "Orders": "orders WHERE confirmed_at",
+    "Payments and refunds": (
+        "ledger_entries WHERE account IN ('captured', 'refunded') AND created_at"
+    ),
     "Expenses": "expenses WHERE created_at",
     "Messages": "messages WHERE received_at",
     "Customers": "customers WHERE created_at",
@@ -37,12 +41,13 @@ _COUNTED: Final = {
 
 async def describe_newer_data(source: Source, manifest: Manifest) -> str:
     """Say what going back to this backup drops."""
+    _require_recent(manifest)
     lines = [f"The backup is of {manifest.created_at:%Y-%m-%d %H:%M} UTC. Going back drops:"]
     async with open_snapshot(source.owner_url) as connection:
         for label, rows in _COUNTED.items():
             query = f"SELECT count(*) FROM {rows} > $1"  # noqa: S608 - constants
             lines.append(f"- {label}: {await connection.fetchval(query, manifest.created_at)}")
-    return "\n".join([*lines, "- Every other change since then, also to earlier orders"])
+    return "\n".join([*lines, "- Every other change since then, also opt-outs and erasures"])
 
 
 async def restore_unchanged(source: Source, archive: ArchiveReader, keys: Sequence[Keys]) -> None:
@@ -58,6 +63,7 @@ async def drop_newer_data(
 
     Returns the report of `withdraw_access`.
     """
+    _require_recent(archive.manifest)
     since = archive.manifest.created_at
     access = await read_access(source.owner_url)
     async with open_as_owner(source.owner_url) as connection:
@@ -70,6 +76,14 @@ async def drop_newer_data(
         await settle_pending_work(database.driver)
         await begin_review(database.driver, missing_since=since)
         return await withdraw_access(database.driver, [access], since=since)
+
+
+def _require_recent(manifest: Manifest) -> None:
+    if manifest.revision < _OLDEST_REVISION:
+        raise CommandFailed(
+            f"The backup is of release {manifest.platform_version}, which is too old to go back "
+            "to. Restore the file with that release: docs/operations/restore.md#restore-a-file"
+        )
 
 
 @asynccontextmanager

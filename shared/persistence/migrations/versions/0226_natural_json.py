@@ -19,7 +19,7 @@ down_revision = "0225"
 
 Json = dict[str, Any]
 
-_TABLES = ("tenants", "orders", "order_versions", "returns", "turn_steps", "sends")
+_TABLES = ("tenants", "products", "orders", "order_versions", "returns", "turn_steps", "sends")
 _NUL = re.compile(r"(?<!\\)((?:\\\\)*)\\u0000")
 
 # 0.4.0 named all regions that an address could mean, which is no region.
@@ -43,6 +43,14 @@ _RETURN_LINES = """
             ELSE line END ORDER BY place)
         FROM jsonb_array_elements(lines) WITH ORDINALITY AS every (line, place))
     WHERE lines @? '$[*].order_steps'
+"""
+# With the defaults, or the audit log would show them as a change of the next edit.
+_OPTION_GROUPS = """
+    UPDATE products SET option_groups = (
+        SELECT jsonb_agg(jsonb_build_object('exactly', NULL, 'by_count', false) || part
+                         ORDER BY place)
+        FROM jsonb_array_elements(option_groups) WITH ORDINALITY AS every (part, place))
+    WHERE option_groups @? '$[0]'
 """
 _BLOCKS = """
     UPDATE turn_steps SET body = jsonb_set(body, '{blocks}', (
@@ -109,6 +117,7 @@ def upgrade() -> None:
             f" WHERE {_IS_OLD_DELIVERY.format(d=stored)}"
         )
     op.execute(_RETURN_LINES)
+    op.execute(_OPTION_GROUPS)
     _rewrite(
         "SELECT CAST(ctid AS text), to_jsonb(c) FROM import_changes c",
         "import_changes",

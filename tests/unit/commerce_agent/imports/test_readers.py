@@ -41,14 +41,22 @@ def test_a_code_fence_padding_and_a_full_stop_do_not_count():
     assert parsed.values("sku", "name", "on_sale") == [("A", "Teh", True)]
 
 
+def test_the_padding_of_a_fixed_width_export_is_dropped():
+    assert products("sku,nama\nA,Teh\0\0\0\0\nB,Kopi\0\0\0\n").values("name") == ["Teh", "Kopi"]
+
+
 def test_a_guessed_encoding_is_reported_with_the_first_line_that_it_changes():
-    parsed = products("sku,nama\nA,Teh\nB,Café\n".encode() + "C,Crêpe\n".encode("cp1252"))
-    assert "line 3: 'B,CafÃ©'" in parsed.report.warnings[0].detail
+    parsed = products("sku,nama\nA,Teh\nB,Café\nC,Crêpe\n".encode("cp1252"))
+    assert "line 3: 'B,Café'" in parsed.report.warnings[0].detail
 
 
 @pytest.mark.parametrize(
     ("data", "cause"),
-    [(bytes(range(256)), "not text"), ("sku,nama\nA,Teh".encode("utf-16")[:-1], "damaged")],
+    [
+        (bytes(range(256)), "not text"),
+        ("sku,nama\nA,Teh".encode("utf-16")[:-1], "damaged"),
+        ("sku,nama\nA,Café\n".encode() + "B,Crêpe\n".encode("cp1252"), "line 3"),
+    ],
 )
 def test_a_binary_or_damaged_file_is_refused_with_the_cause(data, cause):
     with pytest.raises(UnreadableFile, match=cause):

@@ -58,7 +58,9 @@ def _decode(data: bytes, encoding: str | None, warnings: Warnings) -> str:
     except UnicodeDecodeError as error:
         raise UnreadableFile(
             Detail(
-                "the file starts as %(encoding)s but is damaged", encoding=error.encoding.upper()
+                "the file is %(encoding)s, but line %(line)s is damaged or in another encoding",
+                encoding=error.encoding.upper(),
+                line=data.count(b"\n", 0, error.start) + 1,
             )
         ) from error
     if guess and (first := re.search(r"[^\0-\x7f]", text)):

@@ -21,6 +21,8 @@ from shared.messaging.cancellation import cancel_and_wait
 
 _MAX_HEADER_BYTES = 65_536
 _BACKLOG = 2048
+_MAX_QUEUED_REQUESTS = 65_536
+"""High, because the application refuses an overload itself, and says when to retry."""
 _GRACE_SECONDS = 10
 _DISCARD_SECONDS = 5.0
 """Time for a client to finish sending a body that is refused."""
@@ -44,6 +46,7 @@ async def serve_http(app: ASGIApp, settings: HttpSettings, stop: asyncio.Event) 
         http=HTTPModes.http1,
         websockets=False,
         backlog=_BACKLOG,
+        backpressure=_MAX_QUEUED_REQUESTS,
         http1_settings=HTTP1Settings(
             # It runs from the last response, so it also closes idle connections.
             header_read_timeout=round(settings.http_keep_alive_seconds.total_seconds() * 1000),

@@ -237,14 +237,13 @@ def _entity(row: Row[Any], cipher: Callable[[], TenantCipher]) -> LLMConfig:
 
 
 def _with_key(row: Row[Any], key: ApiKey | None) -> LLMConfig:
-    has_temperature = row.temperature is not None and not row.omit_temperature
     config = from_row(
         LLMConfig,
         row._mapping,
         provider=_parse_enum(ProviderType, row.provider, "provider"),
         model=ModelName(row.model),
         api_key=key,
-        temperature=Temperature(row.temperature) if has_temperature else None,
+        temperature=Temperature(row.temperature) if row.temperature is not None else None,
         reasoning_effort=row.reasoning_effort
         and _parse_enum(ReasoningEffort, row.reasoning_effort, "reasoning effort"),
         preset=row.preset and _parse_enum(Preset, row.preset, "preset"),
@@ -273,7 +272,7 @@ def _columns(config: LLMConfig) -> dict[str, Any]:
     return to_row(
         config,
         llm_configs,
-        but=("api_key_ciphertext", "created_at", "omit_temperature"),
+        but=("api_key_ciphertext", "created_at"),
         tenant_id=config.tenant_id,
         provider=config.provider.value,
         model=str(config.model),
