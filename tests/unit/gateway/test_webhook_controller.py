@@ -149,12 +149,12 @@ def test_places_that_were_given_back_can_be_taken_again() -> None:
     assert fill(room, tenant) == taken
 
 
-async def test_a_sender_that_hangs_up_is_not_answered() -> None:
+async def test_an_incomplete_body_is_refused_and_frees_its_place() -> None:
     inbox = Inbox()
     room = TenantBulkhead(1)
     controller = WhatsAppWebhook(room)
     gone = await knock(controller, inbox, body(b"x", more=True), {"type": "http.disconnect"})
-    assert gone == []
+    assert gone[0]["status"] == 400
     assert inbox.events == []
     assert (await knock(controller, inbox, body(BODY)))[0]["status"] == 200
 

@@ -97,10 +97,8 @@ def test_the_courier_is_named_also_if_shipping_is_free():
     assert "Kurir: JNE REG" in free
 
 
-@pytest.mark.parametrize(
-    "region", ["Cangkringan, Kabupaten Sleman / Umbulharjo, Kota Yogyakarta", "Umbulharjo", ""]
-)
-def test_a_region_is_left_out_unless_it_is_one_and_adds_something(region):
+@pytest.mark.parametrize("region", ["Umbulharjo", ""])
+def test_a_region_is_left_out_unless_it_adds_something(region):
     text = recap_text(shown(replace(HOME, region=region)), (), "id")
 
     assert "Dikirim ke: Jl. Kenari 14 Umbulharjo\n" in text

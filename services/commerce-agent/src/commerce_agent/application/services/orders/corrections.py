@@ -125,6 +125,10 @@ class CorrectedOrder:
         return self.order.total == self.keepable_total
 
     @property
+    def previous_total(self) -> Money:
+        return self.before.total
+
+    @property
     def lapsed(self) -> Money:
         return lapsed_discount(self.before, self.order)
 
