@@ -155,7 +155,8 @@ class _Batch:
             await uow.inbox.settle_with_commit(
                 _inbox_id(self.claim), overall.state, overall.reason, body=body
             )
-            await uow.commit_task(self.claim)
+            uow.tx.finish_with_commit(self.claim)
+        await uow.commit()
         self.results.append(result)
         self.lookup = None
         self.is_done = is_last
