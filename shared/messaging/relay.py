@@ -137,7 +137,7 @@ class _Reserved:
     """Seconds to wait before reserving again."""
 
 
-@dataclass(eq=False)
+@dataclass(eq=False, repr=False)
 class Relay:
     """Relay for one queue.
 

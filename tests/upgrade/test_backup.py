@@ -118,7 +118,7 @@ async def test_a_role_that_sees_only_some_rows_takes_no_backup(new_database, tmp
     assert "cannot read every row of orders" in refusal("backup", "--out", out / "x", env=env)
     as_runtime_role = env | {"DATABASE_MIGRATION_URL": env["DATABASE_URL"]}
     said = refusal("backup", "--out", out / "x", env=as_runtime_role)
-    assert "permission denied" in said
+    assert "must be the owner of the tables" in said
     assert make_url(env["DATABASE_URL"]).render_as_string(hide_password=False) not in said
     assert not list(out.iterdir())
 

@@ -6,7 +6,7 @@ revision = "0229"
 down_revision = "0228"
 
 _AUDIT = """
-    CREATE TRIGGER audit_model AFTER INSERT OR DELETE OR UPDATE ON llm_configs
+    CREATE OR REPLACE TRIGGER audit_model AFTER INSERT OR DELETE OR UPDATE ON llm_configs
     FOR EACH ROW EXECUTE FUNCTION audit_row(
         'model', 'name',
         'provider model base_url api_key_env temperature max_tokens timeout_seconds active'
@@ -18,8 +18,9 @@ _AUDIT = """
 
 
 def upgrade() -> None:
-    op.execute("DROP TRIGGER audit_model ON llm_configs")  # nobody has changed these rows
+    op.execute("ALTER TABLE llm_configs DISABLE TRIGGER USER")  # nobody has changed these models
     op.execute("UPDATE llm_configs SET temperature = NULL WHERE omit_temperature")
+    op.execute("ALTER TABLE llm_configs ENABLE TRIGGER USER")
     op.execute("ALTER TABLE llm_configs DROP COLUMN omit_temperature")
     op.execute(_AUDIT)
 

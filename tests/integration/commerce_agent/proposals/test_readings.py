@@ -292,6 +292,18 @@ async def test_a_yes_after_her_line_is_proposed_without_a_model(after_recap):
     assert (answered["YA"], answered["norek nya mana"]) == ("nothing_to_answer", None)
 
 
+async def test_a_yes_is_proposed_while_the_model_is_down(after_recap, monkeypatch):
+    async def unavailable(*_):
+        raise AgentUnavailable(cause="model_unavailable")
+
+    await after_recap.says("> Esnya saya lebihin ya", "YA")
+    monkeypatch.setattr(ModelChatReader, "read", unavailable)
+    await after_recap.read()
+
+    [proposal] = await after_recap.proposals()
+    assert proposal.content.stated_total.amount == 50000
+
+
 async def test_a_yes_is_outdated_once_its_basket_changes(after_recap):
     chat = after_recap
     await chat.says("> Esnya saya lebihin ya", "YA")

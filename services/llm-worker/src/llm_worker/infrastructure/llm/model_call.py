@@ -254,7 +254,7 @@ class ModelCaller:
         return breaker, self._budgets.of(f"{config.provider}:{account}", floor=floor)
 
 
-@dataclass(eq=False)
+@dataclass(eq=False, repr=False)
 class _Run:
     """The state of one `ModelCaller.call`: its deadline, attempts and usage."""
 

@@ -306,7 +306,8 @@ class ReadingService:
                 elif conversation.reading_due_at == version.reading_due_at:
                     raise Postpone(timedelta(0))  # only a message enqueues the task again
             if claim is not None:
-                await uow.commit_task(claim)
+                uow.tx.finish_with_commit(claim)
+            await uow.commit()
         await self.announcements.conversation_changed(turn.tenant_id, turn.conversation_id)
 
     async def _report_unread(self, uow: UnitOfWork, chat: ChatToRead, reading: Reading) -> None:
