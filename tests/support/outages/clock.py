@@ -8,6 +8,7 @@ import asyncio
 import gc
 import sys
 import time
+import uuid
 from contextlib import asynccontextmanager
 from datetime import datetime, timedelta
 from functools import cache
@@ -15,7 +16,6 @@ from types import FunctionType
 
 import pytest
 
-from shared.kernel import ids
 from tests.support.servers.database_clock import set_clock
 
 STEP_SECONDS = 10
@@ -114,7 +114,8 @@ async def skipping_clock(db):
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(selector, "select", clock.select)
             patch.setattr(SkippingClock, "_ahead", 0.0)
-            patch.setattr(ids, "_last", ids._last)  # or later tests' ids would be of the future
+            # or later tests' ids would be of the future
+            patch.setattr(uuid, "_last_timestamp_v7", uuid._last_timestamp_v7)
             for name in _REAL:
                 patch.setattr(time, name, getattr(clock, name))
             _replace_imports(patch)
