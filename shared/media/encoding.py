@@ -38,7 +38,8 @@ def decode_text(data: bytes, declared: str = "") -> DecodedText:
     result = chardet.detect(data, max_bytes=len(data) + 1, include_encodings=_ENCODINGS)
     found = result["encoding"]
     if found is None:
-        if b"\0" in data:  # fixed-width exports pad their texts with it
+        # fixed-width exports pad their texts with NUL
+        if b"\0" in data and result["mime_type"] == "application/octet-stream":
             return decode_text(data.replace(b"\0", b""), declared)
         raise NotText
     if found.lower().startswith("utf") or data.isascii():
