@@ -21,6 +21,7 @@ NETWORK = re.compile(
     r"|asyncio\.open_connection|socket\.(socket|create_connection))(\.|$)"
 )
 WAYS_OUT = {
+    "services/gateway/src/gateway/interface/http/server.py": "only listens",
     "shared/security/transport.py": "calls require_live",
     "shared/media/bucket.py": "calls require_live",
     "services/commerce-agent/src/commerce_agent/infrastructure/smtp.py": "calls require_live",
