@@ -14,6 +14,8 @@ _MAX_UNPACKED_XML_BYTES: Final = 25_000_000
 _OLD_OFFICE: Final = b"\xd0\xcf\x11\xe0"
 _ENCRYPTED_OFFICE: Final = "EncryptedPackage".encode("utf-16-le")
 _HTML: Final = re.compile(rb"(?:\xef\xbb\xbf)?\s*<(?:[!?]|[a-z][a-z0-9]*[\s/>])", re.IGNORECASE)
+_WIDE_TEXT: Final = re.compile(rb"\xff\xfe|\xfe\xff|\0\0\xfe\xff|(?:[\t-~]\0){4}|(?:\0[\t-~]){4}")
+_BINARY: Final = re.compile(rb"[\x01-\x08\x0e-\x19]|\A\{\\rtf")
 
 
 class DocumentFormat(StrEnum):
@@ -25,10 +27,7 @@ class DocumentFormat(StrEnum):
 
 
 def format_of(content: bytes) -> DocumentFormat:
-    """Detect the format. Raises `UnreadableDocument` for some that cannot be read.
-
-    What has no other format counts as text, whose reader refuses binary files.
-    """
+    """Detect the format. Raises `UnreadableDocument` if it is none that can be read."""
     start = content[:_SAMPLE_BYTES]
     if not content.strip():
         raise UnreadableDocument(ReadFailure.EMPTY)
@@ -41,7 +40,7 @@ def format_of(content: bytes) -> DocumentFormat:
         return DocumentFormat.PDF
     if _HTML.match(content):
         return DocumentFormat.HTML
-    if start.startswith(b"{\\rtf"):
+    if _BINARY.search(start) and not _WIDE_TEXT.match(start):
         raise UnreadableDocument(ReadFailure.UNSUPPORTED)
     return DocumentFormat.TEXT
 
