@@ -234,8 +234,8 @@ class HttpSettings(Group):
     http_host: str = "127.0.0.1"
     http_port: int = Field(default=8000, ge=0, le=65535)
     http_keep_alive_seconds: Seconds = timedelta(seconds=130)
-    """How long a connection may take to send its next request's headers. It must outlast a proxy's
-    idle timeout (Caddy's is two minutes), or the proxy uses a closing connection: a 502."""
+    """The timeout of an idle connection, and of a request's headers. It must exceed a proxy's idle
+    timeout (Caddy's is two minutes), or the proxy reuses a closing connection and returns 502."""
     http_published_address: Text = None
     """The ``host:port`` at which a container's port is published. Compose sets it."""
     public_base_url: Text = None
