@@ -232,7 +232,8 @@ async def test_a_sandbox_parcel_advances_with_time():
 
     assert (booked.status, booked.price) == (BookingStatus.WAITING, 2 * 18_000)
     assert await after(1).book(request) == booked
-    assert (await after(1).book(a_request())).waybill != booked.waybill
+    burst = [a_request() for _ in range(100)]
+    assert len({(await after(1).book(each)).waybill for each in burst}) == len(burst)
     await after(1).cancel(booked.id)
     with pytest.raises(BookingRefused):
         await after(15).cancel(booked.id)

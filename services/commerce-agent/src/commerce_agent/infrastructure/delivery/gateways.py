@@ -45,7 +45,7 @@ _JOURNEY: Final = (
 """The steps of a booked parcel, by the time since its booking."""
 _WAYBILL: Final = re.compile(r"DEMO([0-9]{16})")
 _TICKS_PER_MILLISECOND: Final = 4096
-"""The resolution of the time in the platform's ids, which is unique within a process."""
+"""A waybill is its booking's time, then the end of the counter in the booking's id."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,9 +109,8 @@ class SandboxCouriers:
         if fee is None:
             reason = Detail("the courier has no such service")
             raise BookingRefused(reason, reason=reason)
-        milliseconds = request.reference.int >> 80
-        ticks = request.reference.int >> 64 & 0xFFF
-        waybill = f"DEMO{milliseconds * _TICKS_PER_MILLISECOND + ticks}"
+        ticks = (request.reference.int >> 32) % _TICKS_PER_MILLISECOND
+        waybill = f"DEMO{request.reference.time * _TICKS_PER_MILLISECOND + ticks}"
         return replace(await self.booking(waybill), price=fee)
 
     async def booking(self, provider_id: str) -> Booking:
