@@ -5,6 +5,7 @@ from functools import partial
 
 from ai_platform.errors import CommandFailed
 from ai_platform.targets import Target
+from commerce_agent.application.queries.page import all_pages
 from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.application.services.restore_review import RestoreReviewService
 from commerce_agent.application.services.tenants import TenantService
@@ -91,13 +92,7 @@ async def create_shop(target: Target, shop: NewShop) -> tuple[TenantId, str]:
 async def list_shops(target: Target) -> list[TenantRow]:
     """Return all shops, oldest first."""
     async with target.open() as database:
-        queries = SqlTenantQueries(database)
-        page = await queries.list()
-        shops = list(page.data)
-        while page.next_cursor is not None:
-            page = await queries.list(cursor=page.next_cursor)
-            shops += page.data
-    return shops
+        return [shop async for page in all_pages(SqlTenantQueries(database).list) for shop in page]
 
 
 async def set_suspended(target: Target, slug_or_id: str, *, suspended: bool) -> str:

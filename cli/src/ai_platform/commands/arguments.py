@@ -4,7 +4,8 @@ import asyncio
 import getpass
 import signal
 import sys
-from collections.abc import Coroutine
+from collections.abc import Callable, Coroutine
+from functools import wraps
 from pathlib import Path
 from typing import Annotated, Any
 
@@ -50,6 +51,16 @@ def run[T](work: Coroutine[Any, Any, T]) -> T:
         if message is None:
             raise
         raise CommandFailed(message) from error
+
+
+def blocking[**P](command: Callable[P, Coroutine[Any, Any, None]]) -> Callable[P, None]:
+    """Let Typer `run` an async command. It must not prompt: Ctrl-C would not end the prompt."""
+
+    @wraps(command)
+    def call(*args: P.args, **kwargs: P.kwargs) -> None:
+        run(command(*args, **kwargs))
+
+    return call
 
 
 async def interruptible[T](work: Coroutine[Any, Any, T], message: str) -> T:

@@ -1,7 +1,7 @@
 """``ai-platform catalog`` and ``ai-platform customers``: import and export."""
 
 import json
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import asdict
 from functools import partial
@@ -10,7 +10,7 @@ from typing import Annotated, Literal, cast
 
 import typer
 
-from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.commands.arguments import DataDirOption, blocking
 from ai_platform.errors import CommandFailed
 lazy from ai_platform.catalog.display import ImportProgress, print_report
 lazy from ai_platform.targets import find_target
@@ -25,8 +25,7 @@ lazy from commerce_agent.application.services.imports.options import (
     parse_mapping,
 )
 lazy from commerce_agent.application.services.imports.questions import with_answers
-lazy from commerce_agent.application.services.imports.runner import ImportReport, SheetImport
-lazy from commerce_agent.application.services.imports.undo import UndoReport
+lazy from commerce_agent.application.services.imports.runner import SheetImport
 lazy from commerce_agent.domain.services.imports.number_format import NumberFormat
 lazy from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
 lazy from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
@@ -91,7 +90,8 @@ AnswerOption = Annotated[
 
 @catalog_commands.command("import")
 @customers_commands.command("import")
-def import_file(
+@blocking
+async def import_file(
     file: FileArgument,
     tenant: TenantOption = None,
     dry_run: DryRunOption = False,
@@ -116,64 +116,43 @@ def import_file(
     if answer and customers:
         raise typer.BadParameter("only an import of products has questions", param_hint="--answer")
 
-    async def work() -> ImportReport:
-        options = _import_options(column or (), sheet, number_format, encoding, repair=repair)
-        options = with_answers(options, answer or ())
-        with file.open("rb") as opened, ImportProgress() as progress:
-            async with _shop(data_dir, tenant, customers=customers) as (sheets, shop, _):
-                return await sheets.import_file(
-                    shop,
-                    opened,
-                    dry_run=dry_run,
-                    all_or_nothing=all_or_nothing,
-                    show=progress.show,
-                    options=options,
-                )
-
-    report = run(work())
-    _print_report(report, as_json=as_json)
-    if not report.is_complete:
-        raise typer.Exit(1)
-
-
-def _import_options(
-    columns: Sequence[str],
-    sheet: str | None,
-    number_format: str | None,
-    encoding: str | None,
-    *,
-    repair: bool,
-) -> ImportOptions:
-    """Read the options that say how to read the file. Raises `BadImportOption`."""
-    return ImportOptions(
-        columns=parse_mapping(columns),
+    options = ImportOptions(
+        columns=parse_mapping(column or ()),
         sheet=sheet,
         number_format=NumberFormat(number_format) if number_format else None,
         encoding=encoding,
         repairs=tuple(Repair) if repair else DEFAULT_REPAIRS,
     )
+    options = with_answers(options, answer or ())
+    with file.open("rb") as opened, ImportProgress() as progress:
+        async with _shop(data_dir, tenant, customers=customers) as (sheets, shop, _):
+            report = await sheets.import_file(
+                shop,
+                opened,
+                dry_run=dry_run,
+                all_or_nothing=all_or_nothing,
+                show=progress.show,
+                options=options,
+            )
 
-
-def _print_report(report: ImportReport, *, as_json: bool) -> None:
     if as_json:
         typer.echo(json.dumps(report.as_json()))
     else:
         print_report(report, new_console())
+    if not report.is_complete:
+        raise typer.Exit(1)
 
 
 @catalog_commands.command("undo")
-def undo_import(
+@blocking
+async def undo_import(
     tenant: TenantOption = None,
     data_dir: DataDirOption = None,
     as_json: Annotated[bool, typer.Option("--json", help="Print the result as JSON.")] = False,
 ) -> None:
     """Take back the last import of products, keeping later sales and edits."""
-
-    async def work() -> UndoReport:
-        async with _shop(data_dir, tenant, customers=False) as (sheets, shop, _):
-            return await cast("CatalogueSheets", sheets).undo_import(shop)
-
-    report = run(work())
+    async with _shop(data_dir, tenant, customers=False) as (sheets, shop, _):
+        report = await cast("CatalogueSheets", sheets).undo_import(shop)
     if as_json:
         typer.echo(json.dumps(asdict(report)))
         return
@@ -188,7 +167,8 @@ def undo_import(
 
 @catalog_commands.command("export")
 @customers_commands.command("export")
-def export_file(
+@blocking
+async def export_file(
     file: Annotated[Path, typer.Argument(dir_okay=False, help="The output file, .csv or .xlsx.")],
     tenant: TenantOption = None,
     data_dir: DataDirOption = None,
@@ -200,20 +180,17 @@ def export_file(
         raise typer.BadParameter("the file name must end with .csv or .xlsx")
     customers = _is_customers(context)
 
-    async def work() -> None:
-        async with _shop(data_dir, tenant, customers=customers) as (sheets, shop, database):
-            with file.open("wb") as opened:
-                export_kind = ExportKind.CUSTOMERS if customers else ExportKind.PRODUCTS
-                await SqlAuditLog(database).record_export(shop, export_kind)
-                export = (
-                    partial(sheets.export_file, with_cost=True)
-                    if isinstance(sheets, CatalogueSheets)
-                    else sheets.export_file
-                )
-                async for part in export(shop, SheetFormat(extension)):
-                    opened.write(part)
-
-    run(work())
+    async with _shop(data_dir, tenant, customers=customers) as (sheets, shop, database):
+        with file.open("wb") as opened:
+            export_kind = ExportKind.CUSTOMERS if customers else ExportKind.PRODUCTS
+            await SqlAuditLog(database).record_export(shop, export_kind)
+            export = (
+                partial(sheets.export_file, with_cost=True)
+                if isinstance(sheets, CatalogueSheets)
+                else sheets.export_file
+            )
+            async for part in export(shop, SheetFormat(extension)):
+                opened.write(part)
     typer.echo(f"The customers are in {file}" if customers else f"The catalogue is in {file}")
 
 

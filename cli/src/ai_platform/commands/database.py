@@ -6,7 +6,7 @@ from typing import Annotated
 import typer
 lazy import asyncpg
 
-from ai_platform.commands.arguments import run
+from ai_platform.commands.arguments import blocking
 from ai_platform.errors import CommandFailed
 lazy from shared.persistence.migrate import migrate
 lazy from shared.persistence.provisioning import provision, role_url
@@ -16,7 +16,8 @@ commands = typer.Typer(no_args_is_help=True, help="Set up an external PostgreSQL
 
 
 @commands.command("setup")
-def setup(
+@blocking
+async def setup(
     admin_url: Annotated[
         str,
         typer.Argument(
@@ -34,10 +35,6 @@ def setup(
     Safe to run again. Passwords come from DATABASE_OWNER_PASSWORD and DATABASE_PASSWORD, or are
     generated. Only the settings go to standard output, so it can be appended to .env.
     """
-    run(_setup(admin_url, name, reset_passwords=reset_passwords))
-
-
-async def _setup(admin_url: str, name: str, *, reset_passwords: bool) -> None:
     variables = {OWNER: "DATABASE_OWNER_PASSWORD", RUNTIME: "DATABASE_PASSWORD"}
     given = {role: os.environ[each] for role, each in variables.items() if os.environ.get(each)}
     try:

@@ -10,7 +10,7 @@ lazy from datetime import UTC, datetime
 import typer
 lazy from rich.markup import escape
 
-from ai_platform.commands.arguments import DataDirOption, JsonOption, run
+from ai_platform.commands.arguments import DataDirOption, JsonOption, blocking, run
 from ai_platform.errors import CommandFailed
 lazy from ai_platform.jobs.display import ago, plain_table, screen
 lazy from ai_platform.targets import find_target
@@ -57,18 +57,15 @@ def list_letters(
 
 
 @commands.command("show")
-def show(
+@blocking
+async def show(
     letter: Annotated[UUID, typer.Argument(metavar="ID")],
     as_json: JsonOption = False,
     data_dir: DataDirOption = None,
 ) -> None:
     """Show all fields of one dead letter."""
-
-    async def find(path: Path | None) -> DeadLetter:
-        async with find_target(path).open() as database:
-            return await find_dead_letter(database, letter)
-
-    facts = _as_json(run(find(data_dir)))
+    async with find_target(data_dir).open() as database:
+        facts = _as_json(await find_dead_letter(database, letter))
     if as_json:
         typer.echo(json.dumps(facts))
         return

@@ -6,7 +6,7 @@ from typing import Annotated
 
 import typer
 
-from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.commands.arguments import DataDirOption, blocking, run
 from ai_platform.errors import CommandFailed
 lazy from ai_platform.demo.opening import ensure_demo_shop
 lazy from ai_platform.embedded import credentials
@@ -17,9 +17,19 @@ commands = typer.Typer(no_args_is_help=True, help="Load, inspect and simulate th
 
 
 @commands.command("load")
-def load(data_dir: DataDirOption = None) -> None:
+@blocking
+async def load(data_dir: DataDirOption = None) -> None:
     """Create the demo shops, or add their missing data. `up` does this automatically."""
-    run(_load(data_dir))
+    target = find_target(data_dir)
+    target.data_dir.make()
+    async with target.open() as database:
+        await ensure_demo_shop(
+            target.data_dir,
+            database,
+            target.key_ring(),
+            target.api_key_pepper(),
+            login=target.demo_login,
+        )
     typer.echo("The demo shops are loaded; see: ai-platform demo info")
 
 
@@ -84,16 +94,3 @@ def _facts(path: Path | None) -> list[dict[str, str | None]]:
         }
         for demo in credentials.load_demos(data_dir)
     ]
-
-
-async def _load(path: Path | None) -> None:
-    target = find_target(path)
-    target.data_dir.make()
-    async with target.open() as database:
-        await ensure_demo_shop(
-            target.data_dir,
-            database,
-            target.key_ring(),
-            target.api_key_pepper(),
-            login=target.demo_login,
-        )

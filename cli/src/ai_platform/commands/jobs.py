@@ -131,7 +131,7 @@ def submit(
         typer.echo("--multi ignores --template. Choose templates with --agent-config.", err=True)
 
     job: dict[str, Any] = {
-        "prompt": _standard_input() if prompt == "-" else prompt,
+        "prompt": sys.stdin.read() if prompt == "-" else prompt,
         "config_name": config,
         "template_name": template,
         "pipeline": "multi" if multi else None,
@@ -408,7 +408,3 @@ def _pairs(given: list[str] | None, option: str) -> dict[str, Any] | None:
         except ValueError:
             pairs[name] = value
     return pairs
-
-
-def _standard_input() -> str:
-    return sys.stdin.read()

@@ -8,11 +8,11 @@ from typing import Annotated
 
 import typer
 
-from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.commands.arguments import DataDirOption, blocking
 from ai_platform.errors import CommandFailed
 lazy from ai_platform.targets import find_target
+lazy from commerce_agent.application.queries.page import all_pages
 lazy from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
-lazy from gateway.application.ports.auth import KeyRow
 lazy from gateway.application.services.auth.api_keys import ApiKeyService
 lazy from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 lazy from shared.kernel.ids import TenantId
@@ -25,7 +25,8 @@ commands = typer.Typer(no_args_is_help=True, help="Create, list and revoke API k
 
 
 @commands.command("create")
-def create(
+@blocking
+async def create(
     name: Annotated[str, typer.Option(help="What the key is for.")],
     tenant: Annotated[str | None, typer.Option(help="Slug or id of the key's tenant.")] = None,
     scope: Annotated[
@@ -43,18 +44,22 @@ def create(
         raise typer.BadParameter("an operator's key has the scope platform and no other")
     if not platform and not scope:
         raise typer.BadParameter("give --scope; --scope '*' is everything within the tenant")
-    typer.echo(run(_create(tenant, name, scope or ["platform"], data_dir)))
+    async with _open(tenant, platform, data_dir) as (keys, owners):
+        (tenant_id,) = owners
+        typer.echo(await keys.create(tenant_id, name, scope or ["platform"]))
 
 
 @commands.command("list")
-def list_keys(
+@blocking
+async def list_keys(
     tenant: TenantFilter = None,
     platform: PlatformFilter = False,
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON for programs.")] = False,
     data_dir: DataDirOption = None,
 ) -> None:
     """List keys, including revoked ones. Their secrets are not stored."""
-    found = run(_list(tenant, platform, data_dir))
+    async with _open(tenant, platform, data_dir) as (keys, owners):
+        found = [(slug, key) for owner, slug in owners.items() for key in await keys.list(owner)]
     if as_json:
         rows = [asdict(key) | {"tenant": slug} for slug, key in found]
         typer.echo(encode_json(rows).decode())
@@ -70,7 +75,8 @@ def list_keys(
 
 
 @commands.command("revoke")
-def revoke(
+@blocking
+async def revoke(
     key: Annotated[str, typer.Argument(help="The key's prefix or id, or the key itself.")],
     successor: Annotated[
         str | None, typer.Option(help="The prefix or id of a key that it made, and that stays.")
@@ -80,33 +86,15 @@ def revoke(
     data_dir: DataDirOption = None,
 ) -> None:
     """Revoke a key and the keys that it made. They stop working within ten seconds."""
-    typer.echo(run(_revoke(key, successor, tenant, platform, data_dir)))
-
-
-async def _create(tenant: str | None, name: str, scopes: list[str], data_dir: Path | None) -> str:
-    async with _open(tenant, tenant is None, data_dir) as (keys, owners):
-        (tenant_id,) = owners
-        return await keys.create(tenant_id, name, scopes)
-
-
-async def _list(
-    tenant: str | None, platform: bool, data_dir: Path | None
-) -> list[tuple[str | None, KeyRow]]:
-    async with _open(tenant, platform, data_dir) as (keys, owners):
-        return [(slug, key) for owner, slug in owners.items() for key in await keys.list(owner)]
-
-
-async def _revoke(
-    given: str, successor: str | None, tenant: str | None, platform: bool, data_dir: Path | None
-) -> str:
-    wanted = given.strip().removeprefix("aip_").partition("_")[0]
+    wanted = key.strip().removeprefix("aip_").partition("_")[0]
     async with _open(tenant, platform, data_dir) as (keys, owners):
         for owner in owners:
-            for key in await keys.list(owner):
-                if wanted in (key.prefix, str(key.id)):
-                    if key.revoked_at is None:
-                        await keys.revoke(owner, key.prefix, successor=successor)
-                    return f"Key {key.prefix} ({key.name}) is revoked"
+            for row in await keys.list(owner):
+                if wanted in (row.prefix, str(row.id)):
+                    if row.revoked_at is None:
+                        await keys.revoke(owner, row.prefix, successor=successor)
+                    typer.echo(f"Key {row.prefix} ({row.name}) is revoked")
+                    return
     raise CommandFailed("There is no such key; see: ai-platform keys list")
 
 
@@ -125,9 +113,5 @@ async def _open(
             named = await tenants.named(tenant)
             owners = {named.id: named.slug}
         elif not platform:
-            page = await tenants.list()
-            owners |= {row.id: row.slug for row in page.data}
-            while page.next_cursor is not None:
-                page = await tenants.list(cursor=page.next_cursor)
-                owners |= {row.id: row.slug for row in page.data}
+            owners |= {row.id: row.slug async for rows in all_pages(tenants.list) for row in rows}
         yield ApiKeyService(SqlApiKeyStore(database), target.api_key_pepper()), owners

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import typer
 
-from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.commands.arguments import DataDirOption, blocking
 from ai_platform.errors import CommandFailed
 lazy from ai_platform.backup.progress import Progress
 lazy from ai_platform.standby.guard import refuse_on_standby
@@ -18,21 +18,17 @@ commands = typer.Typer(no_args_is_help=True, help="Manage product images and cha
 
 
 @commands.command("move")
-def move(data_dir: DataDirOption = None) -> None:
+@blocking
+async def move(data_dir: DataDirOption = None) -> None:
     """Move the files of MEDIA_DIR or the data directory into the bucket of MEDIA_S3_BUCKET.
 
     Restart the services with the bucket's settings first; they can then keep running. A file is
     deleted only after the bucket has returned the same bytes, so the command can be run again.
     """
     configured = None if data_dir else os.environ.get("MEDIA_DIR")
-    folder = Path(configured) if configured else data_dir_at(data_dir).media
-    if not folder.is_dir():
-        raise CommandFailed(f"There is no folder {folder}. Set MEDIA_DIR or pass --data-dir")
-    count = run(_move(folder, data_dir))
-    typer.echo(f"Moved {count:,} file{'' if count == 1 else 's'} from {folder} to the bucket.")
-
-
-async def _move(path: Path, data_dir: Path | None) -> int:
+    path = Path(configured) if configured else data_dir_at(data_dir).media
+    if not path.is_dir():
+        raise CommandFailed(f"There is no folder {path}. Set MEDIA_DIR or pass --data-dir")
     settings = BucketSettings()
     if settings.media_s3_bucket is None:
         raise CommandFailed("MEDIA_S3_BUCKET is not set: it names the bucket to move the files to")
@@ -54,4 +50,4 @@ async def _move(path: Path, data_dir: Path | None) -> int:
                 continue
             await folder.remove(name)
             moved += 1
-    return moved
+    typer.echo(f"Moved {moved:,} file{'' if moved == 1 else 's'} from {path} to the bucket.")

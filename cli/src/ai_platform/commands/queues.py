@@ -11,7 +11,7 @@ from typing import Annotated, Any
 import typer
 lazy from pydantic import SecretStr
 
-from ai_platform.commands.arguments import DataDirOption, JsonOption, run
+from ai_platform.commands.arguments import DataDirOption, JsonOption, blocking
 from ai_platform.errors import CommandFailed
 lazy from ai_platform.jobs.display import screen
 lazy from ai_platform.jobs.queue_tables import breaker_table, queue_table
@@ -26,9 +26,13 @@ commands = typer.Typer(no_args_is_help=True, help="Inspect queues and circuit br
 
 
 @commands.command("status")
-def status(as_json: JsonOption = False, data_dir: DataDirOption = None) -> None:
+@blocking
+async def status(as_json: JsonOption = False, data_dir: DataDirOption = None) -> None:
     """Show queue depths by task kind, and circuit breaker states."""
-    queues, workers = run(_status(data_dir))
+    async with find_target(data_dir).open() as database:
+        queues = await queue_status(database)
+    async with _cache(data_dir) as cache:
+        workers = None if cache is None else await read_snapshots(cache)
     if as_json:
         typer.echo(json.dumps(_as_json(queues, workers)))
     else:
@@ -36,7 +40,8 @@ def status(as_json: JsonOption = False, data_dir: DataDirOption = None) -> None:
 
 
 @commands.command("reset-breaker")
-def reset_breaker(
+@blocking
+async def reset_breaker(
     name: Annotated[
         str | None, typer.Argument(help="A name from `queues status`: provider:model:key.")
     ] = None,
@@ -46,29 +51,16 @@ def reset_breaker(
     """Close a circuit breaker in every worker, without waiting for its timeout."""
     if (name is not None) is everything:
         raise typer.BadParameter("give a breaker's name, or --all")
-    responses = run(_reset(data_dir, name))
+    async with _cache(data_dir) as cache:
+        if cache is None:
+            raise CommandFailed("REDIS_URL is not set, and it is needed to reach the workers")
+        responses = await request_reset(cache, name)
     if not responses:
         raise CommandFailed("No worker answered; do they run, and with the same REDIS_URL?")
     count = sum(responses.values())
     if name is not None and not count:
         raise CommandFailed(f"No worker has a breaker {name}; see: ai-platform queues status")
     typer.echo(f"{count} reset in {len(responses)} worker{'s' if len(responses) > 1 else ''}")
-
-
-async def _status(
-    path: Path | None,
-) -> tuple[Sequence[QueueStatus], Sequence[WorkerSnapshot] | None]:
-    async with find_target(path).open() as database:
-        queues = await queue_status(database)
-    async with _cache(path) as cache:
-        return queues, None if cache is None else await read_snapshots(cache)
-
-
-async def _reset(path: Path | None, name: str | None) -> dict[str, int]:
-    async with _cache(path) as cache:
-        if cache is None:
-            raise CommandFailed("REDIS_URL is not set, and it is needed to reach the workers")
-        return await request_reset(cache, name)
 
 
 @asynccontextmanager

@@ -1,20 +1,20 @@
 """``ai-platform setup-link``."""
 
 from io import StringIO
-from pathlib import Path
 from typing import Annotated
 
 import typer
 lazy import segno
 
-from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.commands.arguments import DataDirOption, blocking
 lazy from ai_platform.targets import browser_url, find_target
 lazy from gateway.application.services.setup.opening import SetupLinks
 lazy from gateway.infrastructure.persistence.setup import SqlSetup
 lazy from shared.kernel.demo import DEMO_SLUGS
 
 
-def setup_link(
+@blocking
+async def setup_link(
     data_dir: DataDirOption = None,
     qr: Annotated[bool, typer.Option("--qr", help="Also draw it as a QR code.")] = False,
     first: Annotated[
@@ -28,29 +28,22 @@ def setup_link(
 
     It is valid for seven days. Run this once for each shop.
     """
-    if revoke:
-        typer.echo(f"Revoked set-up links: {run(_revoke(data_dir))}")
-        return
-    purpose, link = run(_issue(data_dir, first=first))
-    if qr:
-        typer.echo(f"{_draw(link)}\n{purpose}", color=True)
-    typer.echo(link)
-
-
-async def _issue(data_dir: Path | None, *, first: bool) -> tuple[str, str]:
     target = find_target(data_dir)
+    if revoke:
+        async with target.open() as database:
+            typer.echo(f"Revoked set-up links: {await SqlSetup(database).revoke_links()}")
+        return
     address = browser_url(target.data_dir)
     async with target.open() as database:
         links = SetupLinks(SqlSetup(database), address)
         link = await (links.issue_first(demo_slug=DEMO_SLUGS) if first else links.issue())
+    purpose = "Scan the code or open this link to create your shop. It works once:"
     if link is None:
-        return "Sign in to the console:", f"{address.rstrip('/')}/console"
-    return "Scan the code or open this link to create your shop. It works once:", link
-
-
-async def _revoke(data_dir: Path | None) -> int:
-    async with find_target(data_dir).open() as database:
-        return await SqlSetup(database).revoke_links()
+        purpose = "Sign in to the console:"
+        link = f"{address.rstrip('/')}/console"
+    if qr:
+        typer.echo(f"{_draw(link)}\n{purpose}", color=True)
+    typer.echo(link)
 
 
 def _draw(link: str) -> str:

@@ -12,7 +12,7 @@ from typing import Annotated
 import typer
 lazy import asyncpg
 
-from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.commands.arguments import DataDirOption, blocking, run
 from ai_platform.errors import CommandFailed
 lazy from ai_platform.backup.create import private_file
 lazy from ai_platform.backup.installation import media_dir_of, open_source
@@ -161,7 +161,8 @@ def end_review(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
 
 
 @commands.command("export")
-def export(
+@blocking
+async def export(
     shop: ShopArgument,
     out: Annotated[
         Path, typer.Option("--out", "-o", metavar="FILE", help="The ZIP file; - for stdout.")
@@ -175,7 +176,15 @@ def export(
         raise CommandFailed(f"{out} is a folder or a device: give --out the name of a file")
     if not out.parent.is_dir():
         raise CommandFailed(f"The folder {out.parent} does not exist")
-    typer.echo(run(_export(shop, out, data_dir)), err=out == _STDOUT)
+    async with _open_as_owner(data_dir) as (connection, media):
+        found = await get_shop(connection, shop)
+        with nullcontext(sys.stdout.buffer) if out == _STDOUT else private_file(out) as output:
+            exported = await export_shop(connection, found, media, output)
+    typer.echo(
+        f"Exported {found.slug}: {exported.rows:,} rows and {exported.files:,} files. "
+        "The archive holds customers' data, unencrypted.",
+        err=out == _STDOUT,
+    )
 
 
 @commands.command("delete")
@@ -204,17 +213,6 @@ def delete(
             "WAHA has not unlinked its phones yet. The platform tries every minute, and"
             " ai-platform doctor names the shop until then."
         )
-
-
-async def _export(name: str, out: Path, data_dir: Path | None) -> str:
-    async with _open_as_owner(data_dir) as (connection, media):
-        shop = await get_shop(connection, name)
-        with nullcontext(sys.stdout.buffer) if out == _STDOUT else private_file(out) as output:
-            exported = await export_shop(connection, shop, media, output)
-    return (
-        f"Exported {shop.slug}: {exported.rows:,} rows and {exported.files:,} files. "
-        "The archive holds customers' data, unencrypted."
-    )
 
 
 async def _get_suspended(name: str, data_dir: Path | None) -> Shop:

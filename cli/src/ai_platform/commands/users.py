@@ -9,7 +9,7 @@ from typing import Annotated
 
 import typer
 
-from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.commands.arguments import DataDirOption, blocking, run
 lazy from ai_platform.targets import find_target
 lazy from commerce_agent.domain.entities.member import email_key
 lazy from commerce_agent.domain.value_objects.tenants.role import Role
@@ -45,10 +45,17 @@ def add(
 
 
 @commands.command("list")
-def show(tenant: TenantOption, data_dir: DataDirOption = None) -> None:
+@blocking
+async def show(tenant: TenantOption, data_dir: DataDirOption = None) -> None:
     """List a shop's staff."""
-    for line in run(_list(tenant, data_dir)):
-        typer.echo(line)
+    async with _staff(tenant, data_dir) as (staff, tenant_id):
+        members = await staff.list(tenant_id)
+    for member in members:
+        typer.echo(
+            f"{member.role.value:6} {member.email:32} {member.name}"
+            + ("" if member.active else " (left)")
+            + ("" if member.has_password else " (needs a password)")
+        )
 
 
 @commands.command("set-password")
@@ -62,18 +69,15 @@ def set_password(
 
 
 @commands.command("reset-two-factor")
-def reset_two_factor(
+@blocking
+async def reset_two_factor(
     email: EmailArgument, data_dir: DataDirOption = None, tenant: OneTenantOption = None
 ) -> None:
     """Turn off a staff member's two-step sign-in and end their sessions, as after a lost phone."""
-    shops = run(_reset_two_factor(email, tenant, data_dir))
-    typer.echo(f"{email} signs in without a code" + (f" in {shops} shops" if shops > 1 else ""))
-
-
-async def _reset_two_factor(email: str, tenant: str | None, data_dir: Path | None) -> int:
     async with find_target(data_dir).open() as database:
         tenant_id = (await SqlTenantQueries(database).named(tenant)).id if tenant else None
-        return await SqlAccounts(database).reset_second_factor(email_key(email), tenant_id)
+        shops = await SqlAccounts(database).reset_second_factor(email_key(email), tenant_id)
+    typer.echo(f"{email} signs in without a code" + (f" in {shops} shops" if shops > 1 else ""))
 
 
 def _new_password() -> str:
@@ -90,17 +94,6 @@ async def _add(
         raise typer.BadParameter(f"choose one of {', '.join(Role)}", param_hint="--role")
     async with _staff(tenant, data_dir) as (staff, tenant_id):
         await staff.add(tenant_id, email=email, name=name, password=password, role=Role(role))
-
-
-async def _list(tenant: str, data_dir: Path | None) -> list[str]:
-    async with _staff(tenant, data_dir) as (staff, tenant_id):
-        members = await staff.list(tenant_id)
-    return [
-        f"{member.role.value:6} {member.email:32} {member.name}"
-        + ("" if member.active else " (left)")
-        + ("" if member.has_password else " (needs a password)")
-        for member in members
-    ]
 
 
 async def _set_password(
