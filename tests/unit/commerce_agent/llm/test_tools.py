@@ -30,9 +30,8 @@ def test_every_state_has_tools_and_a_way_to_a_person() -> None:
     assert all("update_customer_profile" in names for names in TOOLS_BY_STATE.values())
 
 
-@pytest.mark.parametrize("state", list(ConversationState))
-def test_no_tool_takes_a_price_a_customer_or_a_free_id(state: ConversationState) -> None:
-    for schema in REGISTRY.schemas(state):
+def test_no_tool_takes_a_price_a_customer_or_a_free_id() -> None:
+    for schema in REGISTRY.all_schemas:
         function = schema["function"]
         parameters = function["parameters"]
         approved_by_staff = {"discount"} if function["name"] == "propose_deal" else set()
@@ -41,7 +40,7 @@ def test_no_tool_takes_a_price_a_customer_or_a_free_id(state: ConversationState)
 
 
 def test_a_schema_is_plain_json_schema_that_every_provider_takes() -> None:
-    shown = str([REGISTRY.schemas(state) for state in ConversationState])
+    shown = str(REGISTRY.all_schemas)
     assert "$ref" not in shown
     assert "ToolOutcome" not in shown
 

@@ -222,12 +222,11 @@ class ToolCalls:
         states = self._states
         if self.turn.asked is not None:
             states.append(ConversationState.CHECKOUT)
-        has_orders = self._handles.has_orders
         for state in states:
-            if tool := self.tools.find(name, state, has_orders):
+            if tool := self.tools.find(name, state):
                 return tool
         error = WrongState if name in self.tools else UnknownTool
-        raise error(self.tools.explain_missing(name, self.state, has_orders))
+        raise error(self.tools.explain_missing(name))
 
     async def _run_custom(
         self, tool: CustomTool, request: ToolRequest, change: _EffectRecorder

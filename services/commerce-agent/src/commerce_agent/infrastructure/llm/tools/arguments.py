@@ -1,7 +1,6 @@
 """Base class and shared types of tool arguments, and the binding of a tool to its executor."""
 
 from collections.abc import Mapping
-from inspect import cleandoc
 from typing import Annotated, Any, ClassVar
 
 from langchain_core.tools import BaseTool, StructuredTool
@@ -63,16 +62,6 @@ def bound_tool(
     return StructuredTool(
         name=name, description=description, args_schema=arguments, coroutine=execute
     )
-
-
-def bound_tools(
-    executors: Mapping[str, ToolExecutor], **tools: type[ToolArguments]
-) -> list[BaseTool]:
-    """Build a tool for each class of arguments. Its docstring describes the tool to the model."""
-    return [
-        bound_tool(executors, name, arguments, cleandoc(arguments.__doc__ or ""))
-        for name, arguments in tools.items()
-    ]
 
 
 def _int_if_whole(quantity: float) -> Units:

@@ -1,18 +1,14 @@
 """Catalogue tools. Their docstrings are prompt text."""
 
-from collections.abc import Mapping
 from typing import Annotated
 
-from langchain_core.tools import BaseTool
 from pydantic import Field
 
-from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.infrastructure.llm.tools.arguments import (
     Handle,
     ToolArguments,
     WithReply,
-    bound_tools,
     text,
 )
 from shared.kernel import limits
@@ -53,15 +49,3 @@ class SendPriceList(WithReply):
 
 class NotifyWhenBack(OneProduct):
     """Have them told when a sold-out product is back, if they ask for that."""
-
-
-def catalogue_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """Build the catalogue tools, bound to their executors."""
-    return bound_tools(
-        executors,
-        search_products=SearchProducts,
-        get_product_details=OneProduct,
-        send_product_image=SendProductImage,
-        send_price_list=SendPriceList,
-        notify_when_back=NotifyWhenBack,
-    )

@@ -1,15 +1,11 @@
 """Customer profile tools. Their docstrings are prompt text."""
 
-from collections.abc import Mapping
 from typing import Annotated, Literal
 
-from langchain_core.tools import BaseTool
 from pydantic import Field
 
-from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.infrastructure.llm.tools.arguments import (
     ToolArguments,
-    bound_tools,
     text,
 )
 from shared.kernel import limits
@@ -34,13 +30,3 @@ class StopMessages(ToolArguments):
     """Stop offers, or all messages, if they ask for that."""
 
     scope: Literal["marketing", "all"]
-
-
-def customer_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """Build the customer tools, bound to their executors."""
-    return bound_tools(
-        executors,
-        get_customer_profile=GetCustomerProfile,
-        update_customer_profile=UpdateCustomerProfile,
-        stop_messages=StopMessages,
-    )

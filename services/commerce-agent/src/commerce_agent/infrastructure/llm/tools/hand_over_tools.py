@@ -1,16 +1,12 @@
 """The tools that end a turn without an ordinary reply. Their docstrings are prompt text."""
 
-from collections.abc import Mapping
 from typing import Annotated
 
-from langchain_core.tools import BaseTool
 from pydantic import Field
 
-from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.infrastructure.llm.tools.arguments import (
     ToolArguments,
     WithReply,
-    bound_tools,
     text,
 )
 from shared.kernel import limits
@@ -36,8 +32,3 @@ class StaySilent(ToolArguments):
     read_from_journal = ("reason",)
 
     reason: _Reason
-
-
-def hand_over_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """Build the tools for a hand-over and for silence, bound to their executors."""
-    return bound_tools(executors, hand_over_to_human=HandOverToHuman, stay_silent=StaySilent)

@@ -1,17 +1,13 @@
 """The tools that ask the shop's knowledge or its staff. Their docstrings are prompt text."""
 
-from collections.abc import Mapping
 from typing import Annotated
 
-from langchain_core.tools import BaseTool
 from pydantic import Field
 
-from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.domain.value_objects.pricing import MAX_AMOUNT
 from commerce_agent.infrastructure.llm.tools.arguments import (
     ToolArguments,
     WithReply,
-    bound_tools,
     text,
 )
 from shared.kernel import limits
@@ -66,15 +62,3 @@ class CreateTicket(ToolArguments):
 
 class GetTicketStatus(ToolArguments):
     """List their tickets."""
-
-
-def knowledge_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """Build these tools, bound to their executors."""
-    return bound_tools(
-        executors,
-        search_knowledge=SearchKnowledge,
-        ask_staff=AskStaff,
-        propose_deal=ProposeDeal,
-        create_ticket=CreateTicket,
-        get_ticket_status=GetTicketStatus,
-    )

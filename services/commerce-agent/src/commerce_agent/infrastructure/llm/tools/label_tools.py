@@ -1,15 +1,11 @@
 """Label tools. Their docstrings are prompt text."""
 
-from collections.abc import Mapping
 from typing import Annotated
 
-from langchain_core.tools import BaseTool
 from pydantic import Field
 
-from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.infrastructure.llm.tools.arguments import (
     ToolArguments,
-    bound_tools,
     text,
 )
 from shared.kernel import limits
@@ -32,13 +28,3 @@ class RemoveLabel(ToolArguments):
 
 class GetAvailableLabels(ToolArguments):
     """Read what each label is for."""
-
-
-def label_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """Build the label tools, bound to their executors."""
-    return bound_tools(
-        executors,
-        label_conversation=LabelConversation,
-        get_available_labels=GetAvailableLabels,
-        remove_label=RemoveLabel,
-    )

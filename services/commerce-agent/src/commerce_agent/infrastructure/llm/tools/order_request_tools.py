@@ -1,20 +1,16 @@
 """The tool that asks staff for a return. Its docstring is prompt text."""
 
-from collections.abc import Mapping
 from typing import Annotated
 
-from langchain_core.tools import BaseTool
 from pydantic import Field
 
 from commerce_agent.application.agent_tools.basket_lines import WantedReturn
-from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.domain.entities.order_return import ReturnReason
 from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.infrastructure.llm.tools.arguments import (
     OrderNumber,
     Quantity,
     WithReply,
-    bound_tools,
     text,
 )
 from commerce_agent.infrastructure.llm.tools.order_tools import OrderedItem
@@ -38,8 +34,3 @@ class RequestReturn(WithReply):
 
     def given(self) -> dict[str, object]:
         return super().given() | {"items": [WantedReturn(**dict(each)) for each in self.items]}
-
-
-def order_request_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """Build the return tool, bound to its executor."""
-    return bound_tools(executors, request_return=RequestReturn)

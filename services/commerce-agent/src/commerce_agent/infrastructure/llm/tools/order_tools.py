@@ -1,15 +1,12 @@
 """Basket and order tools. Their docstrings are prompt text."""
 
 import re
-from collections.abc import Mapping
 from contextlib import suppress
 from typing import Annotated, Any, ClassVar, Literal, Self
 
-from langchain_core.tools import BaseTool
 from pydantic import Field, WithJsonSchema, model_validator
 
 from commerce_agent.application.agent_tools.basket_lines import WantedChange
-from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.ports.turns.tool_names import REPLY
 from commerce_agent.domain.entities.orders.basket import MAX_LINES
 from commerce_agent.domain.value_objects.catalogue.units import UnreadableQuantity, parse_quantity
@@ -20,7 +17,6 @@ from commerce_agent.infrastructure.llm.tools.arguments import (
     Region,
     ToolArguments,
     WithReply,
-    bound_tools,
     text,
 )
 from shared.kernel import limits
@@ -167,18 +163,3 @@ class InitiatePayment(OneOrder, WithReply):
 
 class CheckPaymentStatus(OneOrder, WithReply):
     """Check a payment when they say that they paid, or send a receipt."""
-
-
-def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
-    """Build the order tools, bound to their executors."""
-    return bound_tools(
-        executors,
-        update_basket=UpdateBasket,
-        confirm_order=ConfirmOrder,
-        change_order=ChangeOrder,
-        cancel_order=CancelOrder,
-        get_order_status=OneOrder,
-        get_customer_orders=GetCustomerOrders,
-        initiate_payment=InitiatePayment,
-        check_payment_status=CheckPaymentStatus,
-    )

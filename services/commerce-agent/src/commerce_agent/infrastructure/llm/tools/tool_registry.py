@@ -1,6 +1,7 @@
 """The agent's tools, and the conversation states in which each may run."""
 
 from collections.abc import Iterable, Mapping
+from inspect import cleandoc
 from types import MappingProxyType
 from typing import Any, cast
 
@@ -10,26 +11,51 @@ from langchain_core.utils.function_calling import convert_to_openai_tool
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.ports.turns.tool_names import CONFIRM
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments, bound_tool
-from commerce_agent.infrastructure.llm.tools.catalogue_tools import catalogue_tools
-from commerce_agent.infrastructure.llm.tools.customer_tools import customer_tools
-from commerce_agent.infrastructure.llm.tools.decoding import decode_arguments
-from commerce_agent.infrastructure.llm.tools.delivery_tools import delivery_tools
-from commerce_agent.infrastructure.llm.tools.hand_over_tools import hand_over_tools
-from commerce_agent.infrastructure.llm.tools.knowledge_tools import knowledge_tools
-from commerce_agent.infrastructure.llm.tools.label_tools import label_tools
-from commerce_agent.infrastructure.llm.tools.order_request_tools import order_request_tools
-from commerce_agent.infrastructure.llm.tools.order_tools import order_tools
-
-_ANY_STATE = (
-    *("search_products", "get_product_details", "send_product_image", "send_price_list"),
-    *("notify_when_back", "search_knowledge", "quote_shipping", "update_basket", "change_order"),
-    *("cancel_order", "request_return", "get_order_status", "get_customer_orders"),
-    *("initiate_payment", "check_payment_status", "get_customer_profile"),
-    *("update_customer_profile", "stop_messages", "ask_staff", "propose_deal", "create_ticket"),
-    *("get_ticket_status", "hand_over_to_human", "stay_silent"),
-    *("label_conversation", "get_available_labels", "remove_label"),
+from commerce_agent.infrastructure.llm.tools import (
+    catalogue_tools,
+    customer_tools,
+    delivery_tools,
+    hand_over_tools,
+    knowledge_tools,
+    label_tools,
+    order_request_tools,
+    order_tools,
 )
+from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments, bound_tool
+from commerce_agent.infrastructure.llm.tools.decoding import decode_arguments
+
+_BUILT_IN: Mapping[str, type[ToolArguments]] = {
+    "search_products": catalogue_tools.SearchProducts,
+    "get_product_details": catalogue_tools.OneProduct,
+    "send_product_image": catalogue_tools.SendProductImage,
+    "send_price_list": catalogue_tools.SendPriceList,
+    "notify_when_back": catalogue_tools.NotifyWhenBack,
+    "search_knowledge": knowledge_tools.SearchKnowledge,
+    "quote_shipping": delivery_tools.QuoteShipping,
+    "update_basket": order_tools.UpdateBasket,
+    "change_order": order_tools.ChangeOrder,
+    "cancel_order": order_tools.CancelOrder,
+    "request_return": order_request_tools.RequestReturn,
+    "get_order_status": order_tools.OneOrder,
+    "get_customer_orders": order_tools.GetCustomerOrders,
+    "initiate_payment": order_tools.InitiatePayment,
+    "check_payment_status": order_tools.CheckPaymentStatus,
+    "get_customer_profile": customer_tools.GetCustomerProfile,
+    "update_customer_profile": customer_tools.UpdateCustomerProfile,
+    "stop_messages": customer_tools.StopMessages,
+    "ask_staff": knowledge_tools.AskStaff,
+    "propose_deal": knowledge_tools.ProposeDeal,
+    "create_ticket": knowledge_tools.CreateTicket,
+    "get_ticket_status": knowledge_tools.GetTicketStatus,
+    "hand_over_to_human": hand_over_tools.HandOverToHuman,
+    "stay_silent": hand_over_tools.StaySilent,
+    "label_conversation": label_tools.LabelConversation,
+    "get_available_labels": label_tools.GetAvailableLabels,
+    "remove_label": label_tools.RemoveLabel,
+    CONFIRM: order_tools.ConfirmOrder,
+}
+"""Each tool's arguments, in the order of the offer. Their docstring describes it to the model."""
+_ANY_STATE = tuple(name for name in _BUILT_IN if name != CONFIRM)
 
 TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
     dict.fromkeys(ConversationState, _ANY_STATE)
@@ -41,9 +67,9 @@ _NO_RECAP = "No recap awaits a yes. Call update_basket and wait for the answer."
 
 
 def get_tools_for_conversation_state(
-    state: ConversationState, tools: Mapping[str, BaseTool], *, ordered: bool = False
+    state: ConversationState, tools: Mapping[str, BaseTool]
 ) -> list[BaseTool]:
-    """Select the tools allowed in ``state``. No built-in one depends on ``ordered``."""
+    """Select the tools allowed in ``state``."""
     return [tools[name] for name in TOOLS_BY_STATE[state]]
 
 
@@ -52,24 +78,16 @@ class ToolRegistry:
 
     def __init__(self, executors: Mapping[str, ToolExecutor]) -> None:
         self.executors = executors
-        made = (
-            *catalogue_tools(executors),
-            *knowledge_tools(executors),
-            *order_tools(executors),
-            *order_request_tools(executors),
-            *delivery_tools(executors),
-            *label_tools(executors),
-            *customer_tools(executors),
-            *hand_over_tools(executors),
-        )
-        self._tools = {tool.name: tool for tool in made}
+        built_in = {
+            name: bound_tool(executors, name, arguments, cleandoc(arguments.__doc__ or ""))
+            for name, arguments in _BUILT_IN.items()
+        }
         self._offered = {
-            (state, ordered): {
-                tool.name: self._tools.get(tool.name) or _bind_executor(tool, executors)
-                for tool in get_tools_for_conversation_state(state, self._tools, ordered=ordered)
+            state: {
+                tool.name: built_in.get(tool.name) or _bind_executor(tool, executors)
+                for tool in get_tools_for_conversation_state(state, built_in)
             }
             for state in ConversationState
-            for ordered in (False, True)
         }
         every = {name: tool for tools in self._offered.values() for name, tool in tools.items()}
         self.all_schemas = compact_schemas(every.values())
@@ -79,19 +97,14 @@ class ToolRegistry:
 
     def decode(self, name: str, args: Mapping[str, Any]) -> Mapping[str, Any]:
         """Decode the harmless spellings in a call's arguments."""
-        built_in = self._tools.get(name)
-        clearable = arguments_of(built_in).clearable if built_in else None
+        clearable = _BUILT_IN[name].clearable if name in _BUILT_IN else None
         return decode_arguments(args, self._parameters.get(name, {}), clearable)
 
-    def find(self, name: str, state: ConversationState, ordered: bool = False) -> BaseTool | None:
+    def find(self, name: str, state: ConversationState) -> BaseTool | None:
         """Return the named tool if it may run in this state."""
-        return self._offered[state, ordered].get(name)
+        return self._offered[state].get(name)
 
-    def schemas(self, state: ConversationState, ordered: bool = False) -> list[dict[str, Any]]:
-        """Build the schemas of the tools that may run in this state."""
-        return compact_schemas(self._offered[state, ordered].values())
-
-    def explain_missing(self, name: str, state: ConversationState, ordered: bool = False) -> str:
+    def explain_missing(self, name: str) -> str:
         """Tell the model why `find` has no such tool, and what to do instead."""
         if name not in self:
             return "There is no such tool. Call only those that you were given."
@@ -99,9 +112,6 @@ class ToolRegistry:
 
     def __contains__(self, name: str) -> bool:
         return name in self._parameters
-
-    def names(self, state: ConversationState, ordered: bool = False) -> tuple[str, ...]:
-        return tuple(self._offered[state, ordered])
 
 
 def arguments_of(tool: BaseTool) -> type[ToolArguments]:
