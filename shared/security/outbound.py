@@ -7,30 +7,24 @@ hosts on the operator's allowlist. HTTPS_PROXY is used after the same check.
 
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 import httpx2
 
 from shared.security.addresses import AddressRefused, AllowedHosts
-
-if TYPE_CHECKING:
-    from shared.security.transport import CheckedTransport
+lazy from shared.security.proxy import Proxy
+lazy from shared.security.transport import CheckedTransport  # slow, and the gateway seldom needs it
 
 _MAX_CONNECTIONS = 200
 
 
 def safe_transport(
     allow_hosts: Sequence[str], *, max_connections: int | None = _MAX_CONNECTIONS
-) -> "CheckedTransport":
+) -> CheckedTransport:
     """Create a transport that reaches only public HTTPS addresses and ``allow_hosts``.
 
     Other requests raise `AddressRefused`. Requests beyond ``max_connections`` wait; ``None`` means
     no limit.
     """
-    # imported lazily: it is slow to import and the gateway seldom needs it
-    from shared.security.proxy import Proxy
-    from shared.security.transport import CheckedTransport
-
     return CheckedTransport(
         AllowedHosts(allow_hosts), max_connections=max_connections, proxy=Proxy.from_environment()
     )

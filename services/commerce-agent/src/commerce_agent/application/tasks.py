@@ -372,18 +372,8 @@ def shipment_task(shipment_id: UUID, at: datetime | None = None) -> Task:
 TICKET_TASK: Final = "ticket.clock"
 
 
-class TimedTicket(Protocol):
-    """A ticket, or the columns of its row that the sweep reads."""
-
-    @property
-    def id(self) -> UUID: ...
-
-    @property
-    def next_at(self) -> datetime | None: ...
-
-
-def clock_task(ticket: TimedTicket) -> Task:
-    return _task(TICKET_TASK, ticket.id, available_at=ticket.next_at)
+def clock_task(ticket_id: UUID, at: datetime) -> Task:
+    return _task(TICKET_TASK, ticket_id, available_at=at)
 
 
 DUE_FOLLOW_UP_TASK: Final = "follow_up.due"

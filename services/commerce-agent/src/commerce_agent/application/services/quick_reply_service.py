@@ -44,13 +44,7 @@ class ExpandedReply:
 
     text: str
     missing: tuple[str, ...] = ()
-    reply: QuickReply | None = None
-    """The first quick reply; ``None`` if the message is unchanged."""
-    further_replies: tuple[QuickReply, ...] = ()
-
-    @property
-    def replies(self) -> tuple[QuickReply, ...]:
-        return (self.reply, *self.further_replies) if self.reply else ()
+    replies: tuple[QuickReply, ...] = ()
 
     @property
     def images(self) -> list[str]:
@@ -171,10 +165,5 @@ async def expand(uow: UnitOfWork, text: str, links: TicketLinks, *, staff: str) 
             raise ExpansionTooLong
 
     missing = dict.fromkeys(name for content in rendered.values() for name in content.missing)
-    first, *further = (known[shortcut] for shortcut in rendered)
-    return ExpandedReply(
-        text=message.strip(),
-        missing=tuple(missing),
-        reply=first,
-        further_replies=tuple(further),
-    )
+    replies = tuple(known[shortcut] for shortcut in rendered)
+    return ExpandedReply(text=message.strip(), missing=tuple(missing), replies=replies)

@@ -290,7 +290,7 @@ _LOST_WORK: Final[Sequence[tuple[Executable, _TaskOf]]] = (
     (_PAYMENTS, lambda row: check_task(row.id)),
     (_UNSEARCHED_CREDITS, lambda _: bank_candidates_task()),
     (_SHIPMENTS, lambda row: shipment_task(row.id)),
-    (_TICKETS, clock_task),
+    (_TICKETS, lambda row: clock_task(row.id, row.next_at)),
     (_BROADCASTS, lambda row: broadcast_task(row.id)),
     (_CONVERSATION_TIMERS, lambda row: timer_task(row.id)),
 )

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from sqlalchemy import ColumnElement, RowMapping, func, or_, select, text
 
 from commerce_agent.application.queries.page import Page
-from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from gateway.application.ports.audit_log import AuditFilter
 from gateway.domain.entities.audit_entry import (
     CATEGORY_BY_KIND,
@@ -17,18 +17,14 @@ from gateway.domain.entities.audit_entry import (
 from gateway.infrastructure.persistence.tables import audit_log as log
 from shared.kernel.audit_actor import ActorKind, AuditActor, Via
 from shared.kernel.ids import TenantId
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 _WRITE = text("SELECT audit_write(:tenant, :action, NULL, :subject, '{}')")
 
 
-class SqlAuditLog:
+class SqlAuditLog(SqlQueries):
     """Reads the audit log, and records exports in it."""
-
-    def __init__(self, database: Database) -> None:
-        self._database = database
 
     async def list(
         self, tenant_id: TenantId, which: AuditFilter, *, limit: int, cursor: str | None = None
@@ -36,8 +32,7 @@ class SqlAuditLog:
         """List entries, newest first. Raises `BadCursor`, `BadLimit`."""
         query = select(log).where(log.c.tenant_id == tenant_id, *_conditions(which))
         key = {"logged_at": log.c.created_at.desc(), "id": log.c.id.desc()}
-        async with Transaction(self._database, tenant_id) as tx:
-            page = await select_page(tx.connection, query, limit, cursor or None, **key)
+        page = await self._select_page(tenant_id, query, limit, cursor or None, **key)
         return page.map(_to_entry)
 
     async def record_export(self, tenant_id: TenantId, what: ExportKind, name: str = "") -> None:

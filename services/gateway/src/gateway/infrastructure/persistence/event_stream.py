@@ -11,14 +11,13 @@ from uuid import UUID
 from sqlalchemy import Uuid, literal_column, select, text
 
 from commerce_agent.domain.value_objects.tenants.role import Viewer
+from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from gateway.application.ports.event_stream import StreamCursor, StreamEvent
 from shared.kernel.ids import ConversationId, TenantId
-from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.tables import domain_events
-from shared.persistence.unit_of_work import Transaction
 
 _END = text("SELECT CAST(CAST(pg_snapshot_xmin(pg_current_snapshot()) AS text) AS bigint)")
 _AFTER = (
@@ -45,15 +44,11 @@ _TICKET_CONVERSATION = (
 )
 
 
-class SqlEventStream:
+class SqlEventStream(SqlQueries):
     """Implements `EventStream`."""
 
-    def __init__(self, database: Database) -> None:
-        self._database = database
-
     async def end(self, tenant_id: TenantId) -> StreamCursor:
-        async with Transaction(self._database, tenant_id) as tx:
-            return StreamCursor((await tx.connection.execute(_END)).scalar_one(), UUID(int=0))
+        return StreamCursor((await self._execute(tenant_id, _END)).scalar_one(), UUID(int=0))
 
     async def after(
         self, tenant_id: TenantId, place: StreamCursor, viewer: Viewer | None = None
@@ -62,9 +57,7 @@ class SqlEventStream:
         conversation = visibility.allows(domain_events, _CONVERSATION)
         ticket = visibility.allows(domain_events, _TICKET_CONVERSATION)
         statement = _AFTER.add_columns((~(conversation & ticket)).label("hidden"))
-        parameters = {"tenant": tenant_id, "tx": str(place.tx), "id": place.id}
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(statement, parameters)).all()
+        rows = await self._run(tenant_id, statement, tx=str(place.tx), id=place.id)
         return [
             from_row(StreamEvent, row._mapping, place=StreamCursor(row.tx, row.id)) for row in rows
         ]
@@ -75,7 +68,5 @@ class SqlEventStream:
         visibility = VisibilityFilter.by(viewer)
         if visibility is EVERYTHING:
             return True
-        parameters = {"tenant": tenant_id, "conversation": conversation_id}
-        async with Transaction(self._database, tenant_id) as tx:
-            found = await tx.connection.execute(visibility.query(_VISIBLE), parameters)
+        found = await self._run(tenant_id, visibility.query(_VISIBLE), conversation=conversation_id)
         return found.one_or_none() is not None

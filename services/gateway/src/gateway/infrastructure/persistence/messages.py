@@ -10,7 +10,6 @@ from commerce_agent.domain.value_objects.ids import ReplyId
 from commerce_agent.infrastructure.persistence.base.queries import SqlQueries
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.tables import sends
-from shared.persistence.unit_of_work import Transaction
 
 _FILE = text(
     """
@@ -28,9 +27,8 @@ class SqlMessageFiles(SqlQueries):
     async def find(
         self, tenant_id: TenantId, conversation_id: ConversationId, message: UUID
     ) -> Mapping[str, Any] | None:
-        parameters = {"tenant": tenant_id, "conversation": conversation_id, "message": message}
-        async with Transaction(self._database, tenant_id) as tx:
-            found: Mapping[str, Any] | None = await tx.connection.scalar(_FILE, parameters)
+        rows = await self._run(tenant_id, _FILE, conversation=conversation_id, message=message)
+        found: Mapping[str, Any] | None = rows.scalar()
         return found
 
 
@@ -40,8 +38,6 @@ class SqlReplyTraceReader(SqlQueries):
     ) -> ReplyId | None:
         """Return the reply id of an outbound message in this conversation."""
         in_chat = (sends.c.tenant_id == tenant_id) & (sends.c.conversation_id == conversation_id)
-        async with Transaction(self._database, tenant_id) as tx:
-            reply = await tx.connection.scalar(
-                select(sends.c.reply_id).where(in_chat, sends.c.id == part_id)
-            )
+        query = select(sends.c.reply_id).where(in_chat, sends.c.id == part_id)
+        reply = (await self._execute(tenant_id, query)).scalar()
         return None if reply is None else ReplyId(reply)

@@ -273,7 +273,7 @@ class TicketService:
                 sla = (await uow.tenants.get(claim.tenant_id)).sla
                 ticket.tick(sla=sla, at=await uow.now())
                 if ticket.next_at is not None:
-                    await uow.tx.enqueue(clock_task(ticket))
+                    await uow.tx.enqueue(clock_task(ticket.id, ticket.next_at))
             await uow.commit_task(claim)
 
 

@@ -67,10 +67,6 @@ def _hand_over_on_request(now: Situation) -> Action | None:
     return code_steps.staff_step(now.turn, now.steps) if now.has_new_message else None
 
 
-def _hand_over_missing_order(now: Situation) -> Action | None:
-    return restore_review.missing_order_step(now)
-
-
 def _run_pending_call(now: Situation) -> Action | None:
     return Work.RUN_TOOL if now.last and now.last.pending() else None
 
@@ -100,10 +96,6 @@ def _place_order_on_yes(now: Situation) -> Action | None:
         now.turn.asked, now.messages
     )
     return code_steps.CONFIRM_STEP if is_yes and not now.has_called(CONFIRM) else None
-
-
-def _place_changed_order_on_yes(now: Situation) -> Action | None:
-    return recap_answer.confirm_changed_step(now)
 
 
 def _cancel_on_yes(now: Situation) -> Action | None:
@@ -251,7 +243,7 @@ def _give_up(now: Situation, fault: FallbackReason) -> Action:
 POLICY: Final[tuple[Callable[[Situation], Action | None], ...]] = (
     _end_after_hand_over,
     _hand_over_on_request,
-    _hand_over_missing_order,
+    restore_review.missing_order_step,
     _run_pending_call,
     _stop_at_size_limit,
     # what a message needs before anything is written
@@ -263,7 +255,7 @@ POLICY: Final[tuple[Callable[[Situation], Action | None], ...]] = (
     _take_chosen_region,
     _cancel_on_yes,
     _place_order_on_yes,
-    _place_changed_order_on_yes,
+    recap_answer.confirm_changed_step,
     _say_how_to_pay,
     _check_reply_of_call,
     # drafts that cannot be sent

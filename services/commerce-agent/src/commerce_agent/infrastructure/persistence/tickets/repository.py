@@ -242,7 +242,7 @@ class SqlTicketRepository(OneRowRepository[Ticket]):
 
     async def _schedule_timer(self, ticket: Ticket) -> None:
         if ticket.next_at is not None:
-            await self._tx.enqueue(clock_task(ticket))
+            await self._tx.enqueue(clock_task(ticket.id, ticket.next_at))
 
     async def _write_history(self, events: list[DomainEvent]) -> None:
         history = [event for event in events if isinstance(event, TicketEvent)]

@@ -1,12 +1,14 @@
 """The editor of a product's option groups. A group is addressed by its name."""
 
 from collections.abc import Iterator
+from functools import partial
 from typing import Annotated
 
 from fastapi import Form, Response
 from pydantic import Field
 from starlette.datastructures import FormData
 
+from commerce_agent.application.queries.page import all_pages
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.catalogue.options import (
     MAX_CHOICES,
@@ -102,9 +104,5 @@ def _choices(fields: FormData, currency: str) -> Iterator[OptionChoice]:
 async def _same_category(view: View, product_id: ProductId) -> list[ProductId]:
     queries = view.services.product_queries
     category = (await queries.get(view.tenant_id, product_id)).category
-    page = await queries.list(view.tenant_id, category=category)
-    found = list(page.data)
-    while page.next_cursor:
-        page = await queries.list(view.tenant_id, category=category, cursor=page.next_cursor)
-        found += page.data
-    return [each.id for each in found if each.id != product_id]
+    pages = all_pages(partial(queries.list, view.tenant_id, category=category))
+    return [each.id async for page in pages for each in page if each.id != product_id]
