@@ -21,6 +21,10 @@ async def echo(request):
     return Response(await request.body())
 
 
+async def first(request):
+    return Response(f"more: {(await request.receive())['more_body']}!")
+
+
 async def refuse(request):
     return Response("too large", 413)
 
@@ -35,7 +39,8 @@ async def work(request):
 @asynccontextmanager
 async def connected(**given):
     """Yield an application, its settings, and both ends of a connection to it."""
-    routes = [Route(f"/{each.__name__}", each, methods=["POST"]) for each in (echo, refuse, work)]
+    endpoints = (echo, first, refuse, work)
+    routes = [Route(f"/{each.__name__}", each, methods=["POST"]) for each in endpoints]
     app = Starlette(routes=routes)
     app.state.began = asyncio.Event()
     settings = HttpSettings(http_port=free_port(), **given)
@@ -61,6 +66,21 @@ async def test_a_request_that_offers_h2c_keeps_its_body():
         for body in (b"kopi", b"susu"):
             writer.write(POST % (b"/echo", 4) + upgrade + b"\r\n" + body)
             assert (await reader.readuntil(body)).startswith(b"HTTP/1.1 200")
+
+
+async def test_a_body_ends_with_the_message_that_holds_all_of_it():
+    async with connected() as (_, _, reader, writer):
+        writer.write(POST % (b"/first", 4) + b"\r\nkopi")
+        assert (await reader.readuntil(b"!")).endswith(b"more: False!")
+
+
+async def test_a_chunk_of_the_declared_length_does_not_end_a_chunked_body():
+    chunked = b"transfer-encoding: chunked\r\n"
+    request = POST % (b"/echo", 4)
+    for head in (request + chunked, request.replace(b"host", chunked + b"host")):
+        async with connected() as (_, _, reader, writer):
+            writer.write(head + b"\r\n4\r\nkopi\r\n5\r\n susu\r\n0\r\n\r\n")
+            assert b"content-length: 9" in await reader.readuntil(b"kopi")
 
 
 @pytest.mark.parametrize(

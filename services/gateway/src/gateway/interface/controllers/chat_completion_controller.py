@@ -12,6 +12,7 @@ from fastapi.responses import StreamingResponse
 
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from gateway.application.dto.job_dto import JobStatusDTO
+from gateway.application.ports.idempotency import StoredResponse
 from gateway.application.services.awaited_jobs import (
     AwaitedJobs,
     TextPiece,
@@ -21,12 +22,11 @@ from gateway.application.services.awaited_jobs import (
 from gateway.application.services.job_service import JobUnitOfWorkFactory
 from gateway.application.services.jobs import UnknownModel
 from gateway.application.services.llm.configs import LLMConfigs
-from gateway.crm.dependencies import CurrentCaller, Service
-from gateway.domain.entities.api_key import Caller
+from gateway.crm.dependencies import Service, current_caller, get_container
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.interface import errors
 from gateway.interface.controllers.job_controller import Reader, Writer, job_key, keyed_job_id
-from gateway.interface.http.api_route import ApiRoute, PendingKey, PreviousResponse
+from gateway.interface.http.api_route import ApiRoute, KeyOrResponse
 from gateway.interface.http.disconnect import CLIENT_HAS_LEFT, while_connected
 from gateway.interface.openai_errors import as_openai_error
 from gateway.interface.problem import Problem
@@ -75,14 +75,7 @@ _STREAM_HEADERS: Final = {"cache-control": "no-cache", "x-accel-buffering": "no"
     },
 )
 async def create_chat_completion(
-    body: ChatCompletionCreate,
-    tenant: Writer,
-    caller: CurrentCaller,
-    awaited: Service[AwaitedJobs],
-    open_jobs: Service[JobUnitOfWorkFactory],
-    earlier: PreviousResponse,
-    request: Request,
-    key: PendingKey = None,
+    body: ChatCompletionCreate, tenant: Writer, request: Request, key: KeyOrResponse = None
 ) -> Response:
     """Run a job and respond as OpenAI's chat completions do.
 
@@ -90,16 +83,19 @@ async def create_chat_completion(
     code. An SDK's retry joins the job of its first try. The job is cancelled if the client leaves,
     unless the request has an `Idempotency-Key`.
     """
-    retry_count = None if key else request.headers.get(_RETRY_COUNT_HEADER)
-    waiting = _waiting_request(awaited, caller, body, await request.body(), retry_count)
-    if earlier is not None:
-        waiting = replace(waiting, keyed_job=keyed_job_id(earlier))
+    container = get_container(request)  # each `Service` would add to the time of a request
+    awaited = container.awaited_jobs
+    dto = body.dto(awaited.new_id(), None if key else await _digest(request))
+    is_repeat = not key and request.headers.get(_RETRY_COUNT_HEADER, "0") != "0"
+    waiting = WaitingRequest(tenant_id=tenant, dto=dto, is_repeat=is_repeat)
+    if isinstance(key, StoredResponse):
+        waiting = replace(waiting, keyed_job=keyed_job_id(key))
     elif key is not None and waiting.dto.job_id:
         waiting = replace(waiting, key=job_key(key, waiting.dto.job_id))
 
     respond = _stream if body.stream else _respond
-    left = Response(status_code=CLIENT_HAS_LEFT)
-    return await while_connected(request, respond(awaited, open_jobs, waiting, body), left)
+    response = respond(awaited, container.open_jobs, waiting, body)
+    return await while_connected(request, response, Response(status_code=CLIENT_HAS_LEFT))
 
 
 @router.get("/v1/models")
@@ -130,23 +126,12 @@ async def _models(configs: LLMConfigs, tenant: TenantId) -> list[ListedModel]:
     ]
 
 
-def _waiting_request(
-    awaited: AwaitedJobs,
-    caller: Caller,
-    body: ChatCompletionCreate,
-    raw_body: bytes,
-    retry_count: str | None,
-) -> WaitingRequest:
-    """Translate a request. Only one whose client counts its retries can be found again."""
-    assert caller.tenant_id is not None
-    digest = None
-    if retry_count is not None:
-        digest = UUID(bytes=blake2b(raw_body, digest_size=16, key=caller.key_id.bytes).digest())
-    return WaitingRequest(
-        tenant_id=caller.tenant_id,
-        dto=body.dto(awaited.new_id(), digest),
-        is_repeat=retry_count not in (None, "0"),
-    )
+async def _digest(request: Request) -> UUID | None:
+    """Return what a retry finds its job by, if the client counts its retries."""
+    if _RETRY_COUNT_HEADER not in request.headers:
+        return None
+    key = (await current_caller(request)).key_id.bytes
+    return UUID(bytes=blake2b(await request.body(), digest_size=16, key=key).digest())
 
 
 async def _completion_of(

@@ -27,7 +27,7 @@ from gateway.domain.repositories.job_repository import JobBatch, JobFilter
 from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.interface.errors import errors
-from gateway.interface.http.api_route import ApiRoute, PendingKey, PreviousResponse
+from gateway.interface.http.api_route import ApiRoute, KeyOrResponse, PendingKey
 from gateway.interface.http.disconnect import while_connected
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of, require_digits
 from gateway.interface.schemas.llm.jobs import (
@@ -96,11 +96,10 @@ PathJob = Annotated[JobStatusDTO, Depends(_load_path_job)]
 async def submit_job(
     body: JobCreate,
     tenant: Writer,
-    earlier: PreviousResponse,
     request: Request,
     response: Response,
     wait: Wait = 0,
-    key: PendingKey = None,
+    key: KeyOrResponse = None,
 ) -> JobResponse:
     """Submit an LLM job.
 
@@ -115,11 +114,11 @@ async def submit_job(
     `single`. `metadata` holds at most 10,000 characters.
     """
     container = get_container(request)
-    if earlier is None:
-        job = await _submit_and_wait(container, tenant, body, wait, request, key)
-    else:
-        job = await _original_job(container.job_looks, tenant, earlier)
+    if isinstance(key, StoredResponse):
+        job = await _original_job(container.job_looks, tenant, key)
         job = await _wait_until_finished(request, container.job_watch, tenant, job, wait)
+    else:
+        job = await _submit_and_wait(container, tenant, body, wait, request, key)
     response.headers["location"] = job_url(job)
     return JobResponse.of(job)
 
@@ -230,17 +229,16 @@ async def retry_job(
     tenant: Writer,
     open_jobs: Service[JobUnitOfWorkFactory],
     looks: Service[JobStatusReader],
-    earlier: PreviousResponse,
     response: Response,
-    key: PendingKey = None,
+    key: KeyOrResponse = None,
 ) -> JobResponse:
     """Retry a finished job as a new job.
 
     The new job refers to the original in `retry_of`. Returns 409 `job_not_finished` if the job has
     not finished and 429 `llm_budget_spent` if the daily budget is used up.
     """
-    if earlier is not None:
-        job = await _original_job(looks, tenant, earlier)
+    if isinstance(key, StoredResponse):
+        job = await _original_job(looks, tenant, key)
     else:
         async with open_jobs(tenant) as work:
             job = await work.jobs.retry_job(job_id)

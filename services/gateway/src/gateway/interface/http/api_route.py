@@ -49,21 +49,8 @@ _WAIT_PARAMETER: Final = "wait="
 """Excluded from the fingerprint: it sets how long the client waits, not what the request does."""
 
 
-async def stored_response(request: Request) -> StoredResponse | None:
-    stored: StoredResponse | None = getattr(request.state, "earlier_answer", None)
-    return stored
-
-
-PreviousResponse = Annotated[StoredResponse | None, Depends(stored_response)]
-"""The stored response, when a request repeats an idempotency key.
-
-A route that depends on this runs again to report its resource's current state. All other routes
-replay the stored response.
-"""
-
-
 async def _pending_key(request: Request) -> KeyRecordFactory | None:
-    key: KeyRecordFactory | None = getattr(request.state, "pending_key", None)
+    key: KeyRecordFactory | None = request.scope["state"].get("pending_key")
     return key
 
 
@@ -75,6 +62,18 @@ then be repeated after any crash, and never end in `OutcomeUnknown`.
 """
 
 
+async def _key_or_response(request: Request) -> KeyRecordFactory | StoredResponse | None:
+    return request.scope["state"].get("earlier_answer") or await _pending_key(request)
+
+
+KeyOrResponse = Annotated[KeyRecordFactory | StoredResponse | None, Depends(_key_or_response)]
+"""As `PendingKey`, or the stored response when a request repeats an idempotency key.
+
+A route that depends on this runs again to report its resource's current state. All other routes
+replay the stored response.
+"""
+
+
 class ApiRoute(PrefilteredRoute):
     """A route that authenticates before reading the body, so anonymous bodies are never parsed."""
 
@@ -83,11 +82,10 @@ class ApiRoute(PrefilteredRoute):
         template = self.path
         parameters = QueryParameters.of(self.dependant)
         dependencies = [dependency.call for dependency in self.dependant.dependencies]
-        reruns_on_replay = stored_response in dependencies
+        reruns_on_replay = _key_or_response in dependencies
         grants_access = refresh_caller in dependencies
-        handle_once = (
-            _handle_with_pending_key if _pending_key in dependencies else _handle_with_claim
-        )
+        stores_key = reruns_on_replay or _pending_key in dependencies
+        handle_once = _handle_with_pending_key if stores_key else _handle_with_claim
         has_money = self.body_field is not None and takes_money(
             self.body_field.field_info.annotation
         )

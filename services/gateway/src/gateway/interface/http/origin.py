@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from functools import lru_cache
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address
 from urllib.parse import urlsplit
 
@@ -62,6 +63,7 @@ def client_address(
     return str(address)
 
 
+@lru_cache(maxsize=64)  # called on every request that changes something
 def _parse_address(text: str) -> IPv4Address | IPv6Address | None:
     """Parse an IP address, to which some proxies append a port."""
     try:

@@ -99,6 +99,7 @@ class _Requests:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
             return await self._app(scope, receive, send)
+        headers = Headers(scope=scope)
         is_read = scope["method"] == "GET"
         is_invited = False
 
@@ -106,12 +107,14 @@ class _Requests:
             nonlocal is_read, is_invited
             is_invited = True
             message = await receive()
+            if str(len(message.get("body", b""))) == headers.get("content-length"):
+                message["more_body"] = False  # Granian says so only after another thread switch
             is_read = not message.get("more_body")
             return message
 
         async def send_after_body(message: Message) -> None:
             nonlocal is_read
-            if not is_read and (is_invited or "expect" not in Headers(scope=scope)):
+            if not is_read and (is_invited or "expect" not in headers):
                 is_read = True
                 await _discard(receive)
             await send(message)

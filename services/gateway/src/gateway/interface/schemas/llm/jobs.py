@@ -294,7 +294,7 @@ class JobResponse(ResponseBody):
             "tokens": job.tokens,
             "cost": Cost.of(job.cost_nanos),
         }
-        return cls.model_validate({name: values[name] for name in cls.model_fields})
+        return cls.model_validate(values)
 
 
 class AttemptResponse(ResponseBody):

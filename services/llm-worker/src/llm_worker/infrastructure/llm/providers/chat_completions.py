@@ -32,6 +32,7 @@ from llm_worker.infrastructure.llm.providers.chat_model import (
     present,
     read_response,
 )
+from llm_worker.infrastructure.llm.providers.headers import FROM_SDK
 from llm_worker.infrastructure.llm.providers.quirks import Quirk, Quirks
 from llm_worker.infrastructure.llm.providers.request_hints import hint_fields, with_breakpoint
 
@@ -39,6 +40,7 @@ _STANDARD_IN_MESSAGE = frozenset(
     {"role", "content", "name", "refusal", "tool_calls", "function_call", "annotations", "audio"}
 )
 _STANDARD_IN_CALL = frozenset({"id", "index", "type", "function"})
+_PER_REQUEST_HEADERS = ("authorization", "x-stainless-retry-count", "x-stainless-read-timeout")
 _DONE = "[DONE]"
 _DRAIN_SECONDS = 0.05
 """How long to wait for the end of the body after that, so that the connection can be reused."""
@@ -53,6 +55,11 @@ class ChatCompletions:
 
     def __init__(self, client: openai.AsyncOpenAI) -> None:
         self._client = client
+        # The SDK is slow to join a relative URL, and to merge headers that `send_only` then drops.
+        self._url = str(client.base_url).removesuffix("/") + "/chat/completions"
+        dropped = [name for name in client.default_headers if name.lower() not in FROM_SDK]
+        omitted = dict.fromkeys([*dropped, *_PER_REQUEST_HEADERS], openai.omit)
+        self._options = openai.RequestOptions(headers=omitted)
 
     def write(self, request: Request) -> Json:
         quirks = request.quirks
@@ -127,7 +134,7 @@ class ChatCompletions:
         """
         body = body | {"stream": stream}
         response: Any = await self._client.post(
-            "/chat/completions", body=body, cast_to=httpx2.Response, stream=stream
+            self._url, body=body, options=self._options, cast_to=httpx2.Response, stream=stream
         )
         return cast(httpx2.Response, response)
 

@@ -11,7 +11,7 @@ from collections.abc import (
     Sequence,
 )
 from contextlib import aclosing, contextmanager
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from functools import partial
 from hashlib import sha256
 from typing import Any, ClassVar, Protocol
@@ -36,6 +36,7 @@ from llm_worker.infrastructure.llm.errors import (
 from llm_worker.infrastructure.llm.provider_data import Replayed, carrying, encode, replay
 from llm_worker.infrastructure.llm.providers.quirks import Quirk, Quirks, quirks_for_error
 from shared.kernel.errors import DomainError
+from shared.kernel.record import record
 
 Json = dict[str, Any]
 
@@ -48,7 +49,7 @@ _CAUSED_BY_JOBS = frozenset({Quirk.NO_JSON_SCHEMA, Quirk.NO_STRICT_FIELD})
 """One job's schema or options can call for these, so other requests do not inherit them."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@record
 class Request:
     """A provider-independent request to a model."""
 
@@ -259,9 +260,8 @@ class ProviderChatModel(BaseChatModel):
         api = self.choose_api(
             quirks if request.fits_responses_api else quirks | {Quirk.NO_RESPONSES_API}
         )
-        request = replace(request, quirks=quirks)
-        if Quirk.NO_END_USER in quirks:
-            request = replace(request, end_user=None)
+        end_user = None if Quirk.NO_END_USER in quirks else request.end_user
+        request = replace(request, quirks=quirks, end_user=end_user)
         if request.must_call and not request.forces_tool:
             messages = _with_tool_request(messages, request.tools)
         origin = None if Quirk.NO_REPLAY in quirks else self._origin(api)
@@ -269,7 +269,8 @@ class ProviderChatModel(BaseChatModel):
 
     async def _send(self, api: Api, body: Json) -> AIMessage:
         message, data = await api.send(body)
-        message.additional_kwargs |= carrying(encode(self._origin(api), data))
+        if data:
+            message.additional_kwargs |= carrying(encode(self._origin(api), data))
         return message
 
     def _origin(self, api: Api) -> str:

@@ -6,7 +6,7 @@ import httpx2
 
 from llm_worker.infrastructure.llm.errors import SENT_HEADERS
 
-_FROM_SDK = ("accept", "content-type", "content-length", "x-stainless-raw-response")
+FROM_SDK = ("accept", "content-type", "content-length", "x-stainless-raw-response")
 """The SDKs read the last one back to see whether the caller wants the raw response."""
 
 
@@ -18,7 +18,7 @@ def send_only(http: httpx2.AsyncClient, headers: Mapping[str, str]) -> None:
     """
 
     async def replace(request: httpx2.Request) -> None:
-        needed = {name: request.headers[name] for name in _FROM_SDK if name in request.headers}
+        needed = {name: request.headers[name] for name in FROM_SDK if name in request.headers}
         own = {"host": request.url.netloc.decode(), "user-agent": "ai-platform"}
         request.headers = httpx2.Headers({**own, **needed, **headers})
         request.extensions[SENT_HEADERS] = request.headers
