@@ -1,8 +1,8 @@
 """Store for every shop whether it chose to deliver free.
 
-Rows from before ``free_by_choice`` show a saved form by a term that is not the default. Earlier
-releases also set it for shops that did not choose it. So it never counts beside a term that says
-otherwise: a fee, tiers, an amount from which delivery is free, or pick-up only.
+Earlier releases also set ``free_by_choice`` for shops that had only saved another term: an amount
+from which delivery is free, a service fee, or pick-up off. So it never counts beside such a term,
+nor beside a fee, tiers or pick-up only. Those shops are asked.
 """
 
 from alembic import op
@@ -15,10 +15,8 @@ def upgrade() -> None:
     op.execute("ALTER TABLE tenants DISABLE TRIGGER audit_shop")  # nobody has changed a setting
     op.execute("""
         UPDATE tenants SET selling = jsonb_set(selling, '{shipping,free_by_choice}', to_jsonb(
-            coalesce(
-                CAST(selling #> '{shipping,free_by_choice}' AS boolean),
-                NOT selling->'shipping' @> '{"service_fee": 0, "pick_up": true}')
-            AND selling->'shipping' @> '{"flat_fee": 0}'
+            selling->'shipping'
+                @> '{"free_by_choice": true, "flat_fee": 0, "service_fee": 0, "pick_up": true}'
             AND NOT selling->'shipping' @> '{"delivers": false}'
             AND coalesce(selling #> '{shipping,tiers}', '[]') = '[]'
             AND coalesce(selling #>> '{shipping,free_from}', '0') = '0'))
