@@ -155,7 +155,7 @@ EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
     }),
     "changes that wait for staff": Batch({
         OrderPaid | OrderPartPaid | OrderPrepared | OrderShipped | OrderDelivered
-        | OrderCorrected: review_waiting_correction,
+        | OrderCorrected | OrderCancelled: review_waiting_correction,
     }),
     "AI modes": ForEach({
         TenantUpdated: follow_shop_settings,

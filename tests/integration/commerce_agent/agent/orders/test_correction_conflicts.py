@@ -68,6 +68,10 @@ async def pack(chat, order):
     await OrderService(chat.uow, None).prepare(order.tenant_id, order.id)
 
 
+async def cancel(chat, order):
+    await OrderService(chat.uow, None).cancel(order.tenant_id, order.id, actor="Ani")
+
+
 async def correct(chat, order, **request):
     request = CorrectionRequest(**(request or {"note": "dari staf"}))
     wanted = Correction(request=request, actor="Ani", notify=False)
@@ -104,6 +108,7 @@ async def test_a_note_withdraws_her_request_to_cancel_only_with_a_yes(chat):
         (wait_for_approval, pay, "sudah diteruskan ke tim", True),
         (wait_for_approval, correct, "sudah diubah tim kami", False),
         (wait_for_deal, pack, "sudah kami siapkan", False),
+        (wait_for_approval, cancel, "sudah dibatalkan", False),
     ],
 )
 async def test_she_hears_what_became_of_a_change_that_waited(chat, wait, act, told, is_request):
@@ -116,6 +121,20 @@ async def test_she_hears_what_became_of_a_change_that_waited(chat, wait, act, to
     assert sent.count(told) == 1
     assert (order.total.amount, order.waiting_request is not None) == (50_000, is_request)
     assert ((await chat.order()).status, await chat.attention()) == ("cancelled", None)
+
+
+async def test_a_yes_to_a_change_does_not_bring_back_a_cancelled_order(chat):
+    order = await place(chat)
+    await chat.say("jadi 5", change(5), OK)
+    change_id = (await chat.order()).id
+    await cancel(chat, order)
+
+    with pytest.raises(OrderNotChangeable):
+        await OrderService(chat.uow, None).show(order.tenant_id, change_id)
+    await chat.say("ya", OK)
+
+    assert chat.error["code"] == "order_not_changeable"
+    assert await chat.chat_env.count("orders", "status = 'confirmed'") == 0
 
 
 async def test_a_request_does_not_stand_in_for_a_change_with_a_deal(chat):

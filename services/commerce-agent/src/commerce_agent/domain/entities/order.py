@@ -271,7 +271,7 @@ class Order(Negotiation, Approval, UnconfirmedDelivery, OpeningBalance, RefundBo
             self._events.clear()
 
     def become_new_order(self, *, at: datetime) -> None:
-        """Make the basket of a correction an order of its own, because its order has lapsed."""
+        """Make the basket of a correction an order of its own, because its order has expired."""
         if self.is_correction:
             self.is_correction = False
             self._record(OrderStarted(**self._event_fields(at)))

@@ -41,8 +41,8 @@ from commerce_agent.domain.services.delivery.limits import Warnings
 from commerce_agent.domain.services.orders.approvals import needs_approval
 from commerce_agent.domain.services.orders.changes import (
     adjustments_after,
-    has_lapsed,
     has_own_adjustments,
+    is_abandoned,
     is_changeable,
     is_outdated,
     needs_yes,
@@ -61,17 +61,17 @@ from shared.kernel.money import Money
 
 
 async def find_corrected(uow: UnitOfWork, basket: Order) -> Order | None:
-    """Lock and return the order that a basket corrects. If that has lapsed, it is a new order.
+    """Lock and return the order that a basket corrects. If that has expired, it is a new order.
 
-    Raises `OrderNotChangeable` if the order has been paid, packed or corrected since.
+    Raises `OrderNotChangeable` if the order has been paid, packed, corrected or cancelled since.
     """
     if not (basket.is_open and basket.replaces):
         return None
     order = await uow.orders.get(basket.replaces)
-    if has_lapsed(order):
+    if is_abandoned(order):
         basket.become_new_order(at=await uow.now())
         return None
-    basket.become_correction()  # a lapsed order may stand again, after an undo
+    basket.become_correction()  # an expired order may stand again
     await require_open_to_change(uow, order)
     require_not_void(basket, order)
     return order
@@ -173,7 +173,7 @@ async def correct(
 
 
 async def tell_of_new_order(uow: UnitOfWork, order: Order) -> None:
-    """Send the summary of a change that was placed as a new order, because its own had lapsed."""
+    """Send the summary of a change that was placed as a new order, because its own had expired."""
     nothing = Money(0, order.currency)
     await uow.tx.enqueue(correction_task(order.id, nothing, nothing))
 

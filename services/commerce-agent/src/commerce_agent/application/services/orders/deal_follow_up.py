@@ -48,6 +48,7 @@ from commerce_agent.domain.services.orders.changes import is_copy
 from commerce_agent.domain.services.quiet_hours import AWAKE_FOR, after_quiet_hours
 from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.orders.deals import DealStatus
 from shared.channels.attention import Attention
 from shared.channels.choices import MAX_BODY_LENGTH
@@ -150,9 +151,10 @@ async def _notify_of_void_change(
     if basket.is_open or not (basket.is_correction and basket.recap_due_since and basket.replaces):
         return
     basket.drop_owed_recap()
-    if (await uow.customers.get(conversation.customer_id)).blocked:
-        return
     order = await uow.orders.get(basket.replaces)
+    is_cancelled = order.status is OrderStatus.CANCELLED  # which has its own notification
+    if is_cancelled or (await uow.customers.get(conversation.customer_id)).blocked:
+        return
     language = await language_for(uow, conversation)
     text = void_change_text(order, language)
     is_agreed = basket.approval_requested_at is not None and order.waiting_request is None

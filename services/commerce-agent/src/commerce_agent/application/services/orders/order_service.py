@@ -393,7 +393,7 @@ class OrderService:
             OutOfStock: a line has insufficient stock.
             VoucherRefused: its voucher has ended or been used up since the recap.
             TooManyUnpaidOrders: the customer must first pay their other orders.
-            OrderNotChangeable: the order that it changes was paid, packed or corrected since.
+            OrderNotChangeable: the order that it changes has moved on or was cancelled since.
         """
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)

@@ -1,7 +1,7 @@
 """Rules for changing a placed order.
 
 A change is a draft that names the order in ``replaces``. Confirming it corrects that order in
-place. Only if the order has lapsed meanwhile is the draft placed as a new one.
+place. Only if the order has expired meanwhile is the draft placed as a new one.
 """
 
 from dataclasses import replace
@@ -31,22 +31,23 @@ def require_changeable(order: Order) -> None:
 
 
 def has_lapsed(order: Order) -> bool:
-    """Check whether an order ended and no proof can revive it. Its change becomes a new order."""
+    """Check whether an order ended and no proof can revive it."""
     return is_abandoned(order) or order.status is OrderStatus.CANCELLED
 
 
 def is_abandoned(order: Order) -> bool:
-    """Check whether an order has expired without a proof of payment."""
+    """Check whether an order has expired without a proof. Its change becomes a new order."""
     return order.status is OrderStatus.EXPIRED and order.proof_at is None
 
 
 def is_void(change: Order, original: Order) -> bool:
-    """Check whether a begun change can no longer be made: its order was paid, packed or corrected.
+    """Check whether a begun change can no longer be made.
 
-    The customer's own change is also void after a part payment.
+    Its order was paid, packed, corrected or cancelled. The customer's own change is also void after
+    a part payment.
     """
     is_being_cancelled = original.called_off and original.status is OrderStatus.CONFIRMED
-    if not (is_changeable(original) or has_lapsed(original) or is_being_cancelled):
+    if not (is_changeable(original) or is_abandoned(original) or is_being_cancelled):
         return True
     needs_staff = original.paid > 0 and is_changeable(original) and not change.is_staff_change
     return needs_staff or (change.is_correction and is_outdated(change, original))
