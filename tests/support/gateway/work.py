@@ -231,8 +231,7 @@ class WorkShop(PackingShop):
 
     async def cancelled_with_deposit(self):
         order = await self.paid(amount=30_000)
-        with surplus_gets_a_ticket():
-            await self.must("POST", f"/orders/{order['id']}/cancel", {})
+        await self.must("POST", f"/orders/{order['id']}/cancel", {})
 
     async def failed_booking(self):
         order = await self.paid()

@@ -165,15 +165,15 @@ async def test_a_covered_debt_is_not_overdue_until_her_money_is_refunded(sale, h
     assert OVERDUE in await home(sale)
 
 
-async def test_a_cancellation_keeps_her_money_without_a_ticket(sale):
+async def test_a_cancelled_orders_money_is_to_be_returned(sale):
     order = await sale.order()
     await sale.tap(order)
     await sale.tap(await sale.payment(order, 50_000))
 
     await post(sale, f"orders/{order}/cancel", reason="Changed her mind")
 
-    assert await sale.stored("tickets", "status") == []
-    assert TO_RETURN not in await home(sale)
+    assert await sale.stored("tickets", "status") == ["open"]
+    assert TO_RETURN in await home(sale)
     assert "You hold for this customer Rp50.000" in await her_page(sale)
 
 

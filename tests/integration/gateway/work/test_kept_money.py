@@ -36,14 +36,14 @@ async def test_kept_money_is_visible_and_has_no_deadline(sale, held, is_correcte
     assert "Rp17.000" in await sale.page("/console/payments?tab=open")
 
 
-async def test_kept_money_that_paid_a_cancelled_order_is_kept_again(sale, held):
+async def test_kept_money_that_paid_a_cancelled_order_is_to_be_returned(sale, held):
     order = await sale.order()
     assert await sale.tap(order, uses_held=True) == "done"
     assert await money_on_home(sale) == set()
 
     await sale.work.must("POST", f"/orders/{order}/cancel", {})
 
-    assert await money_on_home(sale) == {KEPT}
+    assert await money_on_home(sale) == {TO_RETURN}
 
 
 async def test_the_rest_stays_kept_when_its_order_gets_dearer(sale):

@@ -9,7 +9,7 @@ from commerce_agent.application.services.payments.applications import (
     release_receipts,
 )
 from commerce_agent.application.services.payments.escalations import (
-    leave_unapplied,
+    escalate_unapplied,
     resolve_overdue,
 )
 from commerce_agent.application.services.payments.rest import process_rest
@@ -131,7 +131,7 @@ async def cancel_order(
     await resolve_overdue(uow, order, at=at)
     if order.paid and not wish.keep_deposit:
         for receipt in await release_receipts(uow, order, actor=wish.actor, at=at):
-            await leave_unapplied(uow, order, receipt)
+            await escalate_unapplied(uow, order, receipt)  # she is promised a refund
     if wish.notify:
         await notify_cancelled(uow, order)
 
