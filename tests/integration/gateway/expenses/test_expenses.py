@@ -162,7 +162,7 @@ async def test_cashiers_of_one_name_keep_their_own_entries(store):
     is_problem(await spend(store, 1, headers=hers), 403, "scope_missing")
     await store.must("PATCH", "/agent-rights", {"take_cash": True})
     await receive(store, await store.placed(), 110_000, "cash", hers)
-    expense = (await spend(store, 9_000, "shipping", hers)).json()
+    expense = (await spend(store, 9_000, headers=hers)).json()
     await spend(store, 2_000, headers=theirs)
     await store.db.execute("UPDATE memberships SET name = 'Siti A.' WHERE id = $1", first)
 

@@ -130,6 +130,16 @@ async def test_a_top_up_in_the_expense_form_is_a_move(http, books, owner):
     assert (balances[BCA], balances["Biteship"]) == (-50_000, 50_000)
 
 
+async def test_shipping_without_an_order_must_say_that_it_is_no_top_up(http, books, owner):
+    body = {"amount": 50_000, "category": "shipping"}
+
+    is_problem(await books.ask("POST", "/expenses", body), 422, "bad_expense")
+    await books.must("POST", "/expenses", body | {"is_postage": True})
+
+    assert await books.balances() == {"cash": -50_000}
+    assert "Postage, not a top-up" in await text_of(http, "/console/expenses/new", owner)
+
+
 async def test_a_transfer_without_an_account_is_shown_as_such_until_it_is_corrected(books):
     other = ACCOUNT | {"bank": "BRI", "number": "000555666"}
     order = await books.store.placed()

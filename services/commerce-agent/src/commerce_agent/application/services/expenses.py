@@ -55,11 +55,22 @@ class ExpenseService:
         order_id: OrderId | None = None,
         money_account_id: MoneyAccountId | None = None,
         paid_at: datetime | None = None,
+        is_postage: bool = False,
     ) -> Expense:
-        """Book an expense as `book_expense` does. ``paid_from`` names a bank account."""
+        """Book an expense as `book_expense` does. ``paid_from`` names a bank account.
+
+        Shipping that may be a top-up, whose parcels are expenses already, needs ``is_postage``.
+        """
         if paid_from and method is ManualMethod.CASH:
             raise BadExpense("Cash is not paid from a bank account.", field="paid_from")
         async with self.uow(tenant_id) as uow:
+            if category is ExpenseCategory.SHIPPING and not (is_postage or order_id):
+                accounts = (each for each in await uow.money_accounts.all() if not each.is_hidden)
+                if any(each.is_prepaid and each.id != money_account_id for each in accounts):
+                    raise BadExpense(
+                        "Record a top-up as a move, or say that this is postage.",
+                        field="is_postage",
+                    )
             try:
                 account = await find_account(uow, method, paid_from, field="paid_from")
             except BadReceipt as error:

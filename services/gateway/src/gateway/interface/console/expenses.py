@@ -102,6 +102,7 @@ async def record_expense(view: CurrentView, form: Annotated[ExpenseForm, Form()]
             order_id=order_id,
             money_account_id=form.money_account_id,
             paid_at=form.moment(view, unless=utc_now()),
+            is_postage=True,  # the form's choice says so
         )
     return done(_("The expense is recorded."))
 

@@ -58,6 +58,10 @@ class ExpenseCreate(RequestBody):
         default=None,
         description="When the money left. Balances go by it; the cash book counts it today.",
     )
+    is_postage: bool = Field(
+        default=False,
+        description="Confirms that `shipping` without an order is no top-up of a prepaid account.",
+    )
 
 
 class ExpenseReversal(RequestBody):
@@ -123,6 +127,7 @@ async def record_expense(
     """Record an expense. Send an `Idempotency-Key`, or a retry books it again.
 
     Returns 422 `bad_expense` for a wrong amount, currency or account, and for a test order.
+    A shop with a prepaid account also gets it for `shipping` without `order_id` or `is_postage`.
     """
     method = body.method or (ManualMethod.BANK_TRANSFER if body.paid_from else ManualMethod.CASH)
     require_may_spend(caller, body.category, method, body.money_account_id)
