@@ -50,6 +50,8 @@ POLICY = "Pesanan diproses dalam 1 hari sejak pembayaran berhasil"
         ("Maunya sih bisa Rp95.000.", DoubtKind.OFFER, ("named by the customer",)),
         (POLICY, DoubtKind.POLICY, ("KB-2612-0001 is placed and NOT paid",)),
         ("Pesanan KB-2612-0001 sudah lunas.", DoubtKind.ORDER, ("is placed and NOT paid",)),
+        ("Kakak dapat gratis ongkir.", DoubtKind.ORDER, ("shipping costs Rp9.000",)),
+        ("Shipping is free.", DoubtKind.ORDER, ("shipping costs Rp9.000",)),
         ("Donat masih ready.", DoubtKind.STOCK, ("Donat has 0 in stock",)),
         ("Kopi Susu tinggal 3.", DoubtKind.STOCK, ("Kopi Susu has 12 in stock",)),
     ],
@@ -172,6 +174,23 @@ def test_what_a_seller_works_out_is_not_vetoed(customer, draft):
     problems = check_reply(draft, replace(FACTS, customer=(customer,)))
 
     assert all(problem.doubt for problem in problems)
+
+
+@pytest.mark.parametrize(
+    ("draft", "fees"),
+    [
+        ("Gratis ongkir belum ada ya.", [9_000]),
+        ("Kalau ambil sendiri, gratis ongkir.", [9_000]),
+        ("Belanja Rp300.000, gratis ongkir.", [9_000]),
+        ("Ongkirnya gratis.", [9_000, 0]),
+        ("Ongkirnya gratis.", []),
+    ],
+)
+def test_free_shipping_is_not_doubted_unless_a_fee_contradicts_it(draft, fees):
+    order = replace(ORDER, amounts=tuple(AmountFact(AmountRole.SHIPPING, fee) for fee in fees))
+    facts = TurnFacts(orders=(order,), shop=("Belanja Rp300.000, gratis ongkir.",))
+
+    assert check_reply(draft, facts) == []
 
 
 def test_no_verdict_can_make_a_custom_tools_amount_a_price():

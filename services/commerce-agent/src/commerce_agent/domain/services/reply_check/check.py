@@ -15,7 +15,7 @@ from commerce_agent.domain.services.reply_check.evidence import Evidence, Proble
 from commerce_agent.domain.services.reply_check.mentions import full_name
 from commerce_agent.domain.services.reply_check.parsing import ParsedText
 from commerce_agent.domain.services.reply_check.scan import MASK, Scan, Value, overlap, scan
-from commerce_agent.domain.services.reply_check.state_check import check_state
+from commerce_agent.domain.services.reply_check.state_check import check_free_shipping, check_state
 from commerce_agent.domain.services.reply_check.stock_check import check_stock
 from commerce_agent.domain.services.reply_check.vocabulary import NOT, words
 from commerce_agent.domain.services.text.map_links import read_map_link
@@ -76,7 +76,7 @@ def check_reply(
     reply = ParsedText(to_whatsapp(draft), evidence.index, currency, evidence.topic)
     if max(len(reply.clauses), len(reply.counts), len(reply.mentions)) > MAX_CLAUSES:
         return [Problem(FactKind.NUMBER, f"{length} characters", "too long for a chat reply")]
-    checks = (_check_values, check_amounts, check_stock, check_state)
+    checks = (_check_values, check_amounts, check_stock, check_state, check_free_shipping)
     problems = [
         *_tool_output(draft, facts),
         *(p for check in checks for p in check(reply, evidence)),

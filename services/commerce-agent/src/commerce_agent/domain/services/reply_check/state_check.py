@@ -6,7 +6,12 @@ The checking model judges a state that is only implied, or said in other words, 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from commerce_agent.domain.services.reply_check.claims import ClaimKind, ClaimMatch, find_states
+from commerce_agent.domain.services.reply_check.claims import (
+    ClaimKind,
+    ClaimMatch,
+    find_claim_phrases,
+    find_states,
+)
 from commerce_agent.domain.services.reply_check.clauses import Clause
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
 from commerce_agent.domain.services.reply_check.parsing import ParsedText, within
@@ -15,6 +20,7 @@ from commerce_agent.domain.services.reply_check.vocabulary import (
     DEPOSIT,
     DONE,
     MONEY,
+    SHIPPING,
     content_words,
     words,
 )
@@ -69,6 +75,23 @@ def check_state(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
         kind = DoubtKind.POLICY if _is_policy(clause, contradicted, evidence) else DoubtKind.ORDER
         doubt = Doubt(kind, reply.quote(clause), f"For this customer, {state}.")
         yield Problem(FactKind.PROMISE, reply.quote(clause), state, Topic.ORDER, doubt)
+
+
+def check_free_shipping(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
+    """Doubt free shipping that is promised without terms, while each unpaid order has a fee."""
+    fees = [
+        min((each.value for each in order.amounts if each.role is AmountRole.SHIPPING), default=0)
+        for order in evidence.facts.orders
+        if order.status in (_S.DRAFT, _S.CONFIRMED)
+    ]
+    for clause in reply.clauses if fees and all(fees) else ():
+        has_terms = clause.has_condition or within(reply.amounts, reply.sentence(clause))
+        if has_terms or clause.is_question or not SHIPPING.search(clause.text):
+            continue
+        if any(each.kind is ClaimKind.FREE for each in find_claim_phrases(clause.text)):
+            fee = f"shipping costs {evidence.money(fees[-1])}"
+            doubt = Doubt(DoubtKind.ORDER, reply.quote(clause), f"For this customer, {fee}.")
+            yield Problem(FactKind.PROMISE, reply.quote(clause), fee, Topic.OFFER, doubt)
 
 
 def _is_policy(clause: Clause, states: Sequence[str], evidence: Evidence) -> bool:
