@@ -26,8 +26,8 @@ async def test_members_keys_and_passwords_stay_removed(test_database, postgres, 
     revoked = [await a_key(old, shop), await a_key(old, None)]
     ids = await old.fetchval("SELECT array_agg(id) FROM api_keys")
     kept = await a_key(old, shop)
-    folder = BackupFolder(tmp_path, Source(owner_url=old.owner_url, media=None))
-    file = await folder.take(DAILY, keep=1)
+    folder = BackupFolder(tmp_path / "daily", Source(owner_url=old.owner_url, media=None))
+    file = (await folder.take(DAILY, keep=1)).move_into(tmp_path)  # away from access.json
 
     await old.execute("UPDATE api_keys SET revoked_at = now() WHERE id = ANY($1)", ids)
     changes = {"removed": "active = false", "demoted": "role = 'agent'"}
@@ -43,6 +43,7 @@ async def test_members_keys_and_passwords_stay_removed(test_database, postgres, 
         env |= {"MASTER_KEY": MASTER_KEY.get_secret_value()}
         done = run("restore", file, env=env | {"API_KEY_PEPPER": PEPPER.get_secret_value()})
         assert f"stay deactivated: {members['removed']['email']}." in done.stdout, done.stderr
+        assert "work again" not in done.stdout
 
         async with running(settings_for(new)) as http:
             path = f"/v1/crm/tenants/{shop.id}"
@@ -78,10 +79,12 @@ async def test_a_shop_that_changed_hands_keeps_an_owner(test_database):
 
     connection = await connect(db.owner_url)
     try:
+        [unknown] = await withdraw_access(connection, [], since=later.at)
         report = await withdraw_access(connection, [later], since=later.at - timedelta(hours=1))
     finally:
         await connection.close()
 
+    assert "work again" in unknown
     owners = await db.fetch("SELECT email FROM memberships WHERE active AND role = 'owner'")
     assert {row["email"] for row in owners} == {"promoted@toko.example", "returned@toko.example"}
     assert report[-2].endswith(": promoted@toko.example, returned@toko.example.")

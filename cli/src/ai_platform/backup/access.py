@@ -181,4 +181,7 @@ async def withdraw_access(
                 if rows := await connection.fetch(statement, record):
                     report.append(f"{label}: {', '.join(sorted(row[0] for row in rows))}.")
             return report
-    return []
+    return [
+        "No later record of access was found, so any members and keys that were removed after the"
+        " backup work again. Have each owner check them in the review."
+    ]

@@ -54,7 +54,7 @@ class Manifest(BaseModel):
     pepper_fingerprint: str | None = None
     media_files: int = 0
     backup_folder: Path | None = None
-    """That of the data directory, where a later record of access may be."""
+    """That of the daily backups, where a later record of access may be."""
 
     def rows(self, table: str | None = None) -> int:
         """Count the rows of one table, or of all."""

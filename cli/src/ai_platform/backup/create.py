@@ -54,10 +54,12 @@ async def create_backup(
     with_keys: bool,
     with_media: bool = True,
     earlier: Path | None = None,
+    folder: Path | None = None,
 ) -> Backup:
     """Write the database, the media and, if asked, the data directory's keys.
 
-    Media that the store has lost are taken from the ``earlier`` backup file.
+    Media that the store has lost are taken from the ``earlier`` backup file. ``folder`` is
+    that of the daily backups, by default the data directory's.
 
     Raises:
         CommandFailed: as `dump_database`.
@@ -72,8 +74,8 @@ async def create_backup(
             _, missing = await list_media(source.owner_url, store)
             if missing and earlier:
                 manifest.media_files += copy_media(missing, earlier, archive)
-        if source.data_dir is not None:
-            manifest.backup_folder = source.data_dir.backups.absolute()
+        if folder := folder or (source.data_dir.backups if source.data_dir else None):
+            manifest.backup_folder = folder.absolute()
         keys = stored_keys(source.data_dir, manifest)
         if pepper := source.pepper or (keys and keys.pepper):
             manifest.pepper_fingerprint = fingerprint(pepper)

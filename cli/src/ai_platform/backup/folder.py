@@ -50,8 +50,9 @@ class BackupFolder:
         path = self.path / f"{kind}-{datetime.now(UTC):%Y%m%dT%H%M%SZ}.zip"
         earlier = next(iter(self._existing(DAILY)), None)
         with private_file(path) as file:
+            progress = Progress(quiet=True)
             made = await create_backup(
-                self.source, file, Progress(quiet=True), with_keys=True, earlier=earlier
+                self.source, file, progress, with_keys=True, earlier=earlier, folder=self.path
             )
         await record_missing(self.source.owner_url, made.missing_media)
         older = [each for each in self._existing(kind) if each != path]

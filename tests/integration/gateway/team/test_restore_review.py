@@ -48,6 +48,7 @@ async def test_only_an_owner_ends_it_once_and_the_log_says_who(packing_api, http
     _, admin = await console_member(gateway_db, shop, "admin")
     _, boss = await console_member(gateway_db, shop, name="Sari")
     assert "end-review" not in await text_of(http, "/console/restore", admin)
+    assert "Sari" in (await text_of(http, "/console/restore", boss)).partition('id="access"')[2]
     assert (await http.post("/console/restore/end-review", headers=admin)).status_code == 403
     assert (await packing_api.must("GET", "/restore"))["reviewed_at"] is None
 
