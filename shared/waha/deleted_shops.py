@@ -1,4 +1,4 @@
-"""Unlinks the phones of deleted shops from the platform's WAHA server."""
+"""Unlinks the phones of deleted shops from WAHA."""
 
 from datetime import timedelta
 from typing import Final
@@ -11,6 +11,7 @@ from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.tables import sessions_to_unlink
+from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
 from shared.waha.platform_server import open_platform_server
 from shared.waha.unlink import unlink_and_delete
@@ -18,6 +19,8 @@ from shared.waha.unlink import unlink_and_delete
 log = structlog.get_logger()
 
 _TIMEOUT: Final = timedelta(seconds=20)
+type OwnServer = tuple[str, str | None]
+"""The URL and the API key of a shop's own server."""
 
 
 async def unlink_deleted_shops(database: Database, settings: PlatformSettings) -> int:
@@ -33,12 +36,22 @@ async def unlink_deleted_shops(database: Database, settings: PlatformSettings) -
     return len(sessions)
 
 
-async def try_unlink(settings: PlatformSettings, session: str, shop_id: TenantId) -> bool:
+async def try_unlink(
+    settings: PlatformSettings, session: str, shop_id: TenantId, own: OwnServer | None = None
+) -> bool:
     """Unlink and delete one session, and return whether that has worked."""
-    if settings.waha.waha_server_url is None:
+    if own:
+        url, key = own
+        headers = {"X-Api-Key": key} if key else None
+        server = open_client(
+            settings.outbound_hosts, timeout=_TIMEOUT, base_url=url, headers=headers
+        )
+    elif settings.waha.waha_server_url:
+        server = open_platform_server(settings, _TIMEOUT)
+    else:
         return False
     try:
-        async with open_platform_server(settings, _TIMEOUT) as client:
+        async with server as client:
             await unlink_and_delete(WahaClient(client, session), shop_id)
     except DomainError:
         return False

@@ -1,5 +1,6 @@
 """No outage and no unused number fills WAHA's memory, and nothing that it can keep is lost."""
 
+import asyncio
 from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
@@ -8,6 +9,7 @@ import pytest
 import pytest_asyncio
 from pydantic import SecretStr
 
+from ai_platform.commands import shops
 from ai_platform.shop_data.deletion import delete_shop, unlink_phones
 from ai_platform.shop_data.schema import get_shop, owner_connection
 from commerce_agent.application.services.channels.channel_service import ChannelService
@@ -332,6 +334,26 @@ async def test_a_shop_that_is_deleted_while_waha_is_away_is_unlinked_later(
         await unlink_deleted_shops(path.work.database, path.settings)
     assert (path.waha.unlinked, await number.problems()) == ([number.name], set())
     assert number.name in path.waha.unknown_sessions
+
+
+async def test_deleting_a_shop_unlinks_its_own_server_and_names_what_is_left(
+    path, monkeypatch, capsys, tmp_path
+):
+    env = {"DATABASE_MIGRATION_URL": path.db.owner_url, "XDG_DATA_HOME": str(tmp_path)}
+    env |= {"MASTER_KEY": rows.MASTER_KEY.get_secret_value(), "OUTBOUND_ALLOW_HOSTS": "127.0.0.1"}
+    for name, value in env.items():
+        monkeypatch.setenv(name, value)
+    monkeypatch.setitem(delete_shop.__kwdefaults__, "settle", timedelta(0))
+    await rows.a_channel(path.db, path.shop.id, name="Away", base_url=path.waha.url, session="away")
+    path.waha.fault("away", Reset())
+    await Number(path, "default", path.shop.hooks).shops.suspend(path.shop.id)
+
+    slug = await path.db.fetchval("SELECT slug FROM tenants")
+    await asyncio.to_thread(shops.delete, slug, confirm=slug)
+
+    assert path.waha.unlinked == ["default"]
+    assert "has not unlinked: Away." in capsys.readouterr().out
+    assert await path.db.fetchval("SELECT count(*) FROM tenants") == 0
 
 
 @pytest.mark.parametrize(

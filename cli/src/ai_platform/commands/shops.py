@@ -15,11 +15,10 @@ lazy import asyncpg
 from ai_platform.commands.arguments import DataDirOption, blocking, run
 from ai_platform.errors import CommandFailed
 lazy from ai_platform.backup.create import private_file
-lazy from ai_platform.backup.installation import media_dir_of, open_source
+lazy from ai_platform.backup.installation import key_sources, media_dir_of, open_source
 lazy from ai_platform.backup.media import media_store
-lazy from ai_platform.shop_data import listing
+lazy from ai_platform.shop_data import deletion, listing
 lazy from ai_platform.shop_data.caps import set_cap
-lazy from ai_platform.shop_data.deletion import delete_shop, require_suspended, unlink_phones
 lazy from ai_platform.shop_data.export import export_shop
 lazy from ai_platform.shop_data.overview import read_overview
 lazy from ai_platform.shop_data.schema import Shop, get_shop, owner_connection
@@ -218,7 +217,7 @@ def delete(
 async def _get_suspended(name: str, data_dir: Path | None) -> Shop:
     async with _open_as_owner(data_dir) as (connection, media):
         shop = await get_shop(connection, name)
-    require_suspended(shop)
+    deletion.require_suspended(shop)
     if media is None:
         typer.echo("Neither MEDIA_DIR nor MEDIA_S3_BUCKET is set: no files will be deleted.")
     return shop
@@ -227,9 +226,14 @@ async def _get_suspended(name: str, data_dir: Path | None) -> Shop:
 async def _delete(shop: Shop, data_dir: Path | None) -> bool:
     """Delete the shop, and return whether its phones are unlinked."""
     await refuse_on_standby(data_dir)
-    async with _open_as_owner(data_dir) as (connection, media):
-        await delete_shop(connection, shop, media)
-        return await unlink_phones(connection, shop)
+    async with open_source(data_dir) as source, owner_connection(source.owner_url) as connection:
+        sources = key_sources(source.data_dir)
+        keys = next((each for each in sources if each.master_key), sources[0])
+        if linked := await deletion.unlink_own_phones(connection, shop, keys):
+            names = ", ".join(linked)
+            typer.echo(f"WAHA has not unlinked: {names}. Unlink on the phone, in Linked devices.")
+        await deletion.delete_shop(connection, shop, media_store(source.media))
+        return await deletion.unlink_phones(connection, shop)
 
 
 @asynccontextmanager

@@ -10,8 +10,11 @@ from typing import Final
 
 import asyncpg
 
+from ai_platform.backup.keys import Keys
 from ai_platform.errors import CommandFailed
 from ai_platform.shop_data.schema import Shop, shop_tables
+from ai_platform.targets import key_ring
+from commerce_agent.application.services.channels.secrets import API_KEY
 from commerce_agent.domain.entities.channels.server_address import hosted_session_prefix
 from gateway.application.services.defaults import SESSION as DEFAULT_SESSION
 from shared.config.settings import PlatformSettings
@@ -38,6 +41,11 @@ _NOTE_SESSIONS: Final = """
       AND (starts_with(session, $3)
            OR session = $4 AND base_url = $5 AND (deleted_at IS NULL OR shut_down_at IS NULL))
     ON CONFLICT DO NOTHING
+    """
+_OWN_SESSIONS: Final = """
+    SELECT c.*, wrapped_key FROM channels c JOIN tenants t ON t.id = c.tenant_id
+    WHERE t.id = $1 AND t.status = 'suspended' AND kind = 'waha' AND NOT starts_with(session, $2)
+      AND (deleted_at IS NULL OR shut_down_at IS NULL)
     """
 _SESSIONS: Final = "SELECT session FROM sessions_to_unlink WHERE shop_id = $1"
 _FORGET_SESSION: Final = "DELETE FROM sessions_to_unlink WHERE session = $1"
@@ -95,6 +103,22 @@ async def delete_shop(
             await media.remove(path)
     await _empty_tables(connection, shop, tables)
     await connection.execute("DELETE FROM tenants WHERE id = $1", shop.id)
+
+
+async def unlink_own_phones(connection: asyncpg.Connection, shop: Shop, keys: Keys) -> list[str]:
+    """Try once, while the shop still has its servers' keys. Return the numbers that stay linked."""
+    settings = PlatformSettings.from_environment()
+    shop_id = TenantId(shop.id)
+    linked = []
+    for row in await connection.fetch(_OWN_SESSIONS, shop_id, hosted_session_prefix(shop_id)):
+        key = None
+        if row[API_KEY]:
+            ring = key_ring(keys.master_key, keys.previous_master_key)
+            cipher = ring.tenant(shop_id, row["wrapped_key"])
+            key = cipher.decrypt(row[API_KEY], table="channels", column=API_KEY, row=row["id"])
+        if not await try_unlink(settings, row["session"], shop_id, own=(row["base_url"], key)):
+            linked.append(row["name"])
+    return linked
 
 
 async def unlink_phones(connection: asyncpg.Connection, shop: Shop) -> bool:
