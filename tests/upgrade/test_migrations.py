@@ -334,6 +334,21 @@ async def test_only_a_shop_that_removed_its_checking_model_stays_without_one(
     assert list(map(tuple, found)) == [(None, False), ("cheap", False), (None, True)]
 
 
+async def test_a_shop_that_went_back_to_the_platforms_model_keeps_it(earlier) -> None:
+    db = await earlier("0209")
+    await db.execute(
+        "INSERT INTO llm_configs (tenant_id, name, provider, model, active)"
+        " VALUES ($1, 'default-smart', 'offline', 'm', false),"
+        " ($1, 'default-fast', 'offline', 'm', true), ($1, 'mine', 'offline', 'm', false)",
+        await a_tenant(db),
+    )
+
+    await migrate(db.owner_url)
+
+    kept = await db.fetchval("SELECT array_agg(name) FROM llm_configs WHERE uses_platform")
+    assert kept == ["default-smart"]
+
+
 async def test_conversations_of_before_are_not_reviewed_for_lost_sales(earlier) -> None:
     db = await earlier("0122")
     tenant = await a_tenant(db)

@@ -171,16 +171,6 @@ async def test_the_latest_active_version_counts(database: Database, tenant: Tena
         assert str((await configs.get("offline")).model) == "two"
 
 
-async def test_with_no_active_version_left_the_platforms_returns(
-    database: Database, test_database: TestDatabase, tenant: Tenant
-) -> None:
-    async with tenant.repository(database) as configs:
-        await configs.save(tenant.config(name="offline"))
-    await test_database.execute("UPDATE llm_configs SET active = false WHERE tenant_id IS NOT NULL")
-    async with tenant.repository(database) as configs:
-        assert (await configs.get("offline")).provider is ProviderType.OFFLINE
-
-
 async def test_versions_are_listed_newest_first(database: Database, tenant: Tenant) -> None:
     saved = [tenant.config(model=ModelName(model)) for model in ("one", "two", "three")]
     async with tenant.repository(database) as configs:
@@ -199,22 +189,31 @@ async def test_versions_are_listed_newest_first(database: Database, tenant: Tena
     assert [(each.version, each.config.tenant_id) for each in platform] == [(1, None)]
 
 
-async def test_a_model_that_is_put_out_of_use_makes_room_for_the_platforms(
-    database: Database, tenant: Tenant
+async def test_the_platforms_model_replaces_a_deactivated_one_only_on_request(
+    database: Database, test_database: TestDatabase
 ) -> None:
+    tenant = await _with_a_row(test_database)
+    name = "default-smart"
+    for _ in range(2):  # the request does not hold for a later version
+        async with tenant.repository(database) as configs:
+            await configs.save(tenant.config(name=name, fallbacks=()))
+            await configs.deactivate(name)
+        async with Transaction(database, tenant.id) as tx:
+            with pytest.raises(ModelDeactivated):
+                (await _setup(tx, tenant)).chain(name, prompt_tokens=0)
+        async with Tenant().repository(database) as configs:
+            assert (await configs.get(name)).tenant_id is None
+
+        async with tenant.repository(database) as configs:
+            with pytest.raises(LLMConfigNotFound):
+                await configs.get(name)
+            every = {config.name: config for config in await configs.list(inactive=True)}
+            assert (every[name].tenant_id, every[name].active) == (tenant.id, False)
+            await configs.deactivate(name, use_platform=True)
+            assert (await configs.get(name)).tenant_id is None
+
     async with tenant.repository(database) as configs:
-        for name in ("mine", "mine", "default-smart"):
-            await configs.save(tenant.config(name=name))
-        await configs.deactivate("mine")
-        await configs.deactivate("default-smart")
-    async with tenant.repository(database) as configs:
-        with pytest.raises(LLMConfigNotFound):
-            await configs.get("mine")
-        assert (await configs.get("default-smart")).tenant_id is None
-        every = {config.name: config for config in await configs.list(inactive=True)}
-        assert every["default-smart"].tenant_id is None
-        assert every["mine"] == tenant.config(active=False)
-        assert [each.config.active for each in await configs.versions("mine")] == [False, False]
+        assert [each.config.active for each in await configs.versions(name)] == [False, False]
 
 
 async def test_tenant_cannot_deactivate_models_it_does_not_own(

@@ -551,6 +551,12 @@ async def test_an_operator_changes_what_everybody_uses(
     seen = (await http.get("/v1/llm-configs/default-smart", headers=key)).json()
     assert (seen["model"], seen["platform"]) == ("gpt-5-mini", True)
 
+    smart = "/v1/llm-configs/default-smart"
+    await http.put(smart, json=MINE, headers=key)
+    for query, status in (("", 404), ("?use_platform=true", 200)):
+        assert (await http.delete(smart + query, headers=key)).status_code == 204
+        assert (await http.get(smart, headers=key)).status_code == status
+
     ollama = {
         "provider": "openai_compatible",
         "model": "x",

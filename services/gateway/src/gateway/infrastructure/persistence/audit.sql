@@ -166,7 +166,7 @@ FOR EACH ROW EXECUTE FUNCTION audit_row(
     'provider model base_url api_key_env temperature max_tokens timeout_seconds active'
     ' min_answer_length price_in_per_million price_out_per_million structured_output'
     ' context_tokens sees_images reasoning_effort preset price_cache_read_per_million'
-    ' price_cache_write_per_million',
+    ' price_cache_write_per_million uses_platform',
     'tenant_id id version created_at name');
 
 CREATE TRIGGER audit_prompt AFTER INSERT OR DELETE OR UPDATE ON prompt_templates

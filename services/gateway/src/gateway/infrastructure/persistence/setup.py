@@ -24,6 +24,7 @@ from gateway.application.ports.setup import DemoParts, SetupProgress
 from gateway.domain.value_objects.features import ShopFacts, hidden_features
 from gateway.infrastructure.persistence.shop_facts import load_shop_facts
 from gateway.infrastructure.persistence.tables import setup_links
+from llm_worker.infrastructure.persistence.llm_config_repository import model_in_effect_sql
 from shared.health.alert_routes import HAS_ALERT_ROUTE_SQL
 from shared.kernel.demo import SELF_TEST_SHOP
 from shared.kernel.ids import TenantId
@@ -50,10 +51,7 @@ _HAS_LINK = text(f"SELECT EXISTS (SELECT {_VALID})")
 _USE = text(f"DELETE {_VALID}")
 _HAS_SHOP = text("SELECT EXISTS (SELECT FROM tenants WHERE slug <> ALL(:slugs))")
 _SLUGS = text("SELECT slug FROM tenants WHERE starts_with(slug, :prefix)")
-_MODEL_PROVIDER = """
-    (SELECT l.provider FROM llm_configs l WHERE l.name = t.llm_config_name AND l.active
-     ORDER BY l.tenant_id NULLS LAST, l.version DESC LIMIT 1)
-"""
+_MODEL_PROVIDER = f"(SELECT provider FROM ({model_in_effect_sql('t.llm_config_name')}) model)"  # noqa: S608
 _MANUAL_METHODS = "ARRAY['bank_transfer', 'qris', 'cash', 'cod']"
 # Real customers get the built-in sandbox only if it was asked for, and not `was_made_by_setup`.
 _PLAY_MONEY = f"""

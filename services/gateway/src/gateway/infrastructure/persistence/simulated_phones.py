@@ -26,6 +26,7 @@ from gateway.application.ports.simulated_phone import (
     SimulatedCustomer,
     SimulatedShop,
 )
+from llm_worker.infrastructure.persistence.llm_config_repository import model_in_effect_sql
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.unit_of_work import Transaction
@@ -39,16 +40,13 @@ ALL_SHOPS = text(_SHOPS.format(which=""))
 SHOP_BY_ID = text(_SHOPS.format(which="AND t.id = :tenant"))
 SHOP_BY_SLUG = text(_SHOPS.format(which="AND t.slug = :tenant"))
 LANGUAGE_AND_MODEL = text(
-    """
+    f"""
     SELECT t.language, t.timezone, t.storefront_enabled, m.model, m.provider,
            EXISTS (SELECT FROM channels c WHERE c.tenant_id = t.id AND c.id = :channel
                                             AND c.is_test) AS is_test
-    FROM tenants t LEFT JOIN LATERAL (
-        SELECT model, provider FROM llm_configs l
-        WHERE l.name = t.llm_config_name AND l.active
-        ORDER BY l.tenant_id NULLS LAST, l.version DESC LIMIT 1
-    ) m ON true WHERE t.id = :tenant
-    """
+    FROM tenants t LEFT JOIN LATERAL ({model_in_effect_sql("t.llm_config_name")}) m ON true
+    WHERE t.id = :tenant
+    """  # noqa: S608 - constants
 )
 CUSTOMERS = text(
     """

@@ -99,12 +99,14 @@ async def save_llm_config(
 
 
 @router.delete("/{name}", status_code=204)
-async def deactivate_llm_config(name: str, tenant: Writer, models: Service[LLMConfigs]) -> None:
+async def deactivate_llm_config(
+    name: str, tenant: Writer, models: Service[LLMConfigs], use_platform: bool = False
+) -> None:
     """Deactivate your LLM configuration.
 
-    The platform's configuration of the same name, if any, applies again.
+    The platform's configuration of the same name applies again only with `use_platform`.
     """
-    await models.deactivate(tenant, name)
+    await models.deactivate(tenant, name, use_platform=use_platform)
 
 
 @router.get("/{name}/versions")

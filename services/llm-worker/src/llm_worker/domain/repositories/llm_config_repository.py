@@ -60,10 +60,10 @@ class LLMConfigRepository(Protocol):
         """
         ...
 
-    async def deactivate(self, name: str) -> None:
-        """Deactivate all versions of a tenant's model, so that the platform's applies again.
+    async def deactivate(self, name: str, *, use_platform: bool = False) -> None:
+        """Deactivate a tenant's model. Only ``use_platform`` lets the platform's apply again.
 
         Raises:
-            LLMConfigNotFound: the tenant has no active model of its own by that name.
+            LLMConfigNotFound: the tenant has no model of this name that this would change.
         """
         ...

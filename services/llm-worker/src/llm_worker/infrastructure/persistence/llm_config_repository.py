@@ -38,6 +38,11 @@ from shared.security.crypto import KeyRing, TenantCipher
 _TABLE = "llm_configs"
 _COLUMN = "api_key_ciphertext"
 
+_IS_NOT_OVERRIDDEN = """(llm_configs.tenant_id IS NOT NULL OR NOT EXISTS (
+    SELECT FROM llm_configs own
+    WHERE own.tenant_id = :tenant AND own.name = llm_configs.name AND NOT own.uses_platform))"""
+"""A deactivated model still hides the platform's, whose provider the tenant has not chosen."""
+
 _TENANT: BindParameter[Any] = bindparam("tenant")
 _VISIBLE = (llm_configs.c.tenant_id == _TENANT) | llm_configs.c.tenant_id.is_(None)
 _OWN_FIRST = llm_configs.c.tenant_id.is_(None)
@@ -50,7 +55,7 @@ _DOUBT_TESTS = (
 _EVERY = (
     select(llm_configs)
     .ext(distinct_on(llm_configs.c.name))
-    .where(_VISIBLE)
+    .where(_VISIBLE, text(_IS_NOT_OVERRIDDEN))
     .order_by(
         llm_configs.c.name, llm_configs.c.active.desc(), _OWN_FIRST, llm_configs.c.version.desc()
     )
@@ -131,9 +136,11 @@ class SqlLLMConfigRepository:
             raise LLMConfigChanged() from error
         return version
 
-    async def deactivate(self, name: str) -> None:
+    async def deactivate(self, name: str, *, use_platform: bool = False) -> None:
         own = (llm_configs.c.tenant_id == self._tenant_id) & (llm_configs.c.name == name)
-        statement = update(llm_configs).where(own, llm_configs.c.active).values(active=False)
+        changes = ~llm_configs.c.uses_platform if use_platform else llm_configs.c.active
+        values = {"active": False, "uses_platform": use_platform}
+        statement = update(llm_configs).where(own, changes).values(values)
         if (await self._connection.execute(statement)).rowcount == 0:
             raise _not_found(name)
 
@@ -150,6 +157,15 @@ class SqlLLMConfigRepository:
         if self._cipher is None:
             raise KeyNotAllowed("a platform model must use api_key_env, not api_key")
         return self._cipher
+
+
+def model_in_effect_sql(name: str) -> str:
+    """Build the query for what the SQL expression ``name`` means to the ``:tenant``, if active."""
+    return f"""
+        SELECT sees_images, provider, preset, base_url, model FROM llm_configs
+        WHERE llm_configs.name = {name} AND llm_configs.active AND {_IS_NOT_OVERRIDDEN}
+        ORDER BY llm_configs.tenant_id NULLS LAST, llm_configs.version DESC LIMIT 1
+        """  # noqa: S608 - constants
 
 
 async def load_llm_config(
@@ -272,7 +288,7 @@ def _columns(config: LLMConfig) -> dict[str, Any]:
     return to_row(
         config,
         llm_configs,
-        but=("api_key_ciphertext", "created_at"),
+        but=("api_key_ciphertext", "created_at", "uses_platform"),
         tenant_id=config.tenant_id,
         provider=config.provider.value,
         model=str(config.model),

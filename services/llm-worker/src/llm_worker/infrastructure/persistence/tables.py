@@ -48,6 +48,7 @@ llm_configs = Table(
     Column("preset", Text),
     Column("price_cache_read_per_million", Numeric(12, 6)),
     Column("price_cache_write_per_million", Numeric(12, 6)),
+    Column("uses_platform", Boolean, nullable=False, server_default=text("false")),
     UniqueConstraint("tenant_id", "name", "version", postgresql_nulls_not_distinct=True),
     CheckConstraint("temperature between 0 and 2", name="temperature"),
     CheckConstraint("provider ~ '^[a-z][a-z0-9_]{0,62}$'", name="provider"),

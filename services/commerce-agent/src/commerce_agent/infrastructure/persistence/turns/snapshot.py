@@ -46,6 +46,7 @@ from commerce_agent.infrastructure.persistence.turns.small_catalogue import (
 )
 from llm_worker.domain.services.known_models import transcription_model
 from llm_worker.domain.value_objects.provider import ProviderType
+from llm_worker.infrastructure.persistence.llm_config_repository import model_in_effect_sql
 from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL
 from shared.channels.events import BROADCAST_LIST
 from shared.persistence.driver.prepared import Prepared, Record
@@ -164,10 +165,7 @@ _SNAPSHOT = Prepared(
     WHERE c.tenant_id = :tenant AND c.id = :conversation
     """  # noqa: S608 - constants
 )
-_MODEL = text(
-    "SELECT sees_images, provider, preset, base_url, model FROM llm_configs"
-    " WHERE name = :name AND active ORDER BY tenant_id IS NULL, version DESC LIMIT 1"
-)
+_MODEL = text(model_in_effect_sql(":name"))
 
 
 class SqlTurnSnapshotReader(TenantStore):
@@ -223,14 +221,14 @@ class SqlTurnSnapshotReader(TenantStore):
         return to_catalogue(await self._scalar(query))
 
     async def accepts_images(self, llm_config_name: str) -> bool:
-        return bool(await self._connection.scalar(_MODEL, {"name": llm_config_name}))
+        return bool(await self._scalar(_MODEL, name=llm_config_name))
 
     async def is_demo_model(self, llm_config_name: str) -> bool:
-        row = (await self._connection.execute(_MODEL, {"name": llm_config_name})).first()
+        row = (await self._run(_MODEL, name=llm_config_name)).first()
         return row is not None and row.provider == ProviderType.OFFLINE
 
     async def accepts_audio(self, llm_config_name: str) -> bool:
-        row = (await self._connection.execute(_MODEL, {"name": llm_config_name})).first()
+        row = (await self._run(_MODEL, name=llm_config_name)).first()
         return bool(row and transcription_model(row.provider, row.preset, row.base_url, row.model))
 
 

@@ -86,7 +86,7 @@ LLMConfigBuilder = Callable[[LLMConfig | None], LLMConfig]
 class LLMConfigs:
     """Management of LLM configurations.
 
-    Reads prefer the tenant's active model to the platform's of the same name; writes create tenant
+    Reads prefer the tenant's model to the platform's of the same name; writes create tenant
     versions. A tenant id of ``None`` addresses the platform's. Methods that take a name raise
     `LLMConfigNotFound`.
     """
@@ -161,10 +161,12 @@ class LLMConfigs:
                 changed = config(None)
             return await _save(work, changed)
 
-    async def deactivate(self, tenant_id: TenantId | None, name: str) -> None:
-        """Deactivate the tenant's model, so that the platform's of that name applies again."""
+    async def deactivate(
+        self, tenant_id: TenantId | None, name: str, *, use_platform: bool = False
+    ) -> None:
+        """Deactivate the tenant's model. Only ``use_platform`` lets the platform's apply again."""
         async with self.open(tenant_id) as work:
-            await work.models.deactivate(name)
+            await work.models.deactivate(name, use_platform=use_platform)
             await work.commit()
 
     async def test(self, tenant_id: TenantId, name: str) -> ProbeOutcome:

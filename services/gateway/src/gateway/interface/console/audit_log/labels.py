@@ -193,6 +193,7 @@ FIELDS: Final = {
     "max_tokens": N_("Longest answer in tokens"),
     "context_tokens": N_("Context in tokens"),
     "min_answer_length": N_("Shortest answer"),
+    "uses_platform": N_("Replaced by the platform's model"),
     "fallbacks": N_("Fallback models"),
     "max_retries": N_("Retries"),
     "structured_output": N_("Structured output"),
