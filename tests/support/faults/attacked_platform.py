@@ -124,12 +124,11 @@ class AttackedPlatform:
     async def visit(self) -> AsyncIterator[Visit]:
         """A hostile visit, in the neighbour's presence."""
         ended = asyncio.Event()
+        gc.collect(1)  # or what other tests have left is collected at a request's expense
         life = asyncio.create_task(self._live(ended))
-        gc.freeze()  # what other tests have left is not searched for garbage at a request's expense
         try:
             yield Visit(self)
         finally:
-            gc.unfreeze()
             ended.set()
             await life
 
