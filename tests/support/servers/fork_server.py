@@ -68,6 +68,7 @@ PRELOADED: Sequence[str] = (
     "anyio._backends._asyncio",
     "commerce_agent.application.services.chatbot_orchestrator",
     "commerce_agent.infrastructure.llm.crm_langgraph_runner",
+    "commerce_agent.wiring.models",
     "fastapi.telemetry._runtime",
     "langchain_core.tracers.stdout",
     "llm_worker.infrastructure.persistence.llm_settings",
@@ -316,6 +317,7 @@ def main() -> None:
     for module in sys.argv[2:]:
         importlib.import_module(module)
     use_template_cache()
+    _build_routes()
     gc.collect()
     gc.freeze()  # children would copy every page that a collection touches
     gc.enable()
@@ -325,6 +327,18 @@ def main() -> None:
     os.dup2(nothing, 0)
     os.close(nothing)
     _fork_on_request(ours)
+
+
+def _build_routes() -> None:
+    """Build the gateway's routes once for all children. All state comes from the lifespan."""
+    if gateway := sys.modules.get("gateway.main"):
+        api = gateway.create_api()
+
+        def with_lifespan(lifespan=None):
+            api.router.lifespan_context = lifespan or api.router.lifespan_context
+            return api
+
+        gateway.create_api = with_lifespan
 
 
 def _fork_on_request(ours: socket.socket) -> None:
