@@ -28,10 +28,12 @@ from shared.kernel.tasks import Queue
 from shared.messaging.delays import DELAY_TIERS
 from shared.messaging.topology import dead_letter_queue_name, delay_queue_name, queue_name
 from tests.support.servers.ports import free_port
+from tests.support.servers.postgres import _fast_folder
 from tests.support.waiting import until_sync
 
 _BINARIES = ("/usr/lib/rabbitmq/bin", "/usr/lib/rabbitmq/lib/*/sbin", "/opt/rabbitmq/sbin")
 _START_SECONDS = 90.0
+_NO_BUSY_WAITING = "+sbwt none +sbwtdcpu none +sbwtdio none"
 _OPEN_FILES = 20_000
 """A broker with the usual 1,024 never comes back once it has a few thousand queues."""
 
@@ -70,7 +72,8 @@ class RabbitForTests:
         binary = installed_broker()
         assert binary is not None, "no rabbitmq-server is installed"
         self._binary = binary
-        self._folder = Path(tempfile.mkdtemp(prefix="aip-rabbit-"))
+        where = None if private else _fast_folder()  # each new queue is flushed to the disk
+        self._folder = Path(tempfile.mkdtemp(prefix="aip-rabbit-", dir=where))
         self._distribution_port, self._names_port = free_port(), free_port()
         self._port = port or free_port()
         self._config = config
@@ -186,7 +189,7 @@ class RabbitForTests:
             "RABBITMQ_ENABLED_PLUGINS_FILE": str(plugins),
             "RABBITMQ_CONF_ENV_FILE": str(folder / "no-such-file"),
             "RABBITMQ_CONFIG_FILE": str(config),
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "+S 2:2 +sbwt none +sbwtdcpu none",
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": f"+S 2:2 {_NO_BUSY_WAITING}",
         }
 
     @asynccontextmanager

@@ -23,7 +23,7 @@ _TABLES = """
     WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'
 """
 _SCHEMA_VERSION = """
-    SELECT md5(string_agg(version, ' ' ORDER BY version)) FROM (
+    SELECT sum(hashtextextended(version, 0)) FROM (
         SELECT concat(xmin, '/', reltuples) FROM pg_class WHERE oid >= 16384
         UNION ALL SELECT xmin::text FROM pg_attribute WHERE attrelid >= 16384
         UNION ALL SELECT xmin::text FROM pg_proc WHERE oid >= 16384
