@@ -12,6 +12,13 @@ from tests.mutants.hunt import address_for_copies
 from tests.support.recipe import ROOT, NotAsWritten, Step, apply, follow, recipe
 from tests.support.servers.postgres import PostgresForTests
 
+RECIPES_IN_CI = (
+    "add-a-model-provider",
+    "add-a-payment-provider",
+    "add-a-tool",
+    "add-an-agent-node",
+)
+PYTEST = ".venv/bin/pytest "
 A_JOB = "tests/integration/llm_worker/jobs/test_ollama_job.py"
 A_JOB_OF_THE_NEW_PROVIDER = """
 import asyncio
@@ -69,10 +76,40 @@ def tree(tmp_path: Path) -> Path:
     return scratch.copy(ROOT, tmp_path / "tree")
 
 
-async def test_a_provider_is_added_as_documented_and_answers(tree: Path) -> None:
-    steps = recipe("add-a-model-provider")
+def _one_command(commands: list[str]) -> Step:
+    """Join pytest commands. A ``-k`` still selects only within its own command's file."""
+    paths = []
+    selections = []
+    for command in commands:
+        assert command.startswith(PYTEST), command
+        named, _, keyword = command.removeprefix(PYTEST).strip().partition(" -k ")
+        paths.append(named)
+        if keyword:
+            selections.append(f"({keyword} or not {Path(named).name})")
+    return Step("sh", f"{PYTEST}-v {' '.join(paths)} -k '{' and '.join(selections)}'", None)
+
+
+async def test_providers_a_tool_and_a_node_are_added_as_documented(tree: Path) -> None:
+    """In one tree and one run of pytest, whose start costs more than a recipe's tests."""
+    steps = [step for name in RECIPES_IN_CI for step in recipe(name)]
+    changes = [step for step in steps if step.kind != "sh"]
+    commands = [step.text for step in steps if step.kind == "sh"]
+
+    [proved] = await follow([*changes, _one_command(commands)], tree)
+
+    passed = "\n".join(line for line in proved.splitlines() if " PASSED" in line)
+    for name in ("test_ollama_chat.py", "celengan", "test_find_ticket.py", "test_translator.py"):
+        assert name in passed, proved
+    await _is_in_our_style(steps, tree)
+
+
+@pytest.mark.whole
+@pytest.mark.parametrize("name", [*RECIPES_IN_CI, "add-an-endpoint"])
+async def test_a_recipe_works_by_itself(name: str, tree: Path) -> None:
+    steps = recipe(name)
     [proved] = await follow(steps, tree)
-    assert "2 passed" in proved
+    assert " passed" in proved
+    assert "failed" not in proved
     await _is_in_our_style(steps, tree)
 
 
@@ -106,41 +143,6 @@ async def test_a_feature_is_added_from_the_table_to_the_translated_page(tree: Pa
     untranslated, proved = await follow(steps, tree)
     assert untranslated == ""
     assert "2 passed" in proved
-    await _is_in_our_style(steps, tree)
-
-
-async def test_a_payment_provider_is_added_as_documented_and_keeps_all_promises(
-    tree: Path,
-) -> None:
-    steps = recipe("add-a-payment-provider")
-    [proved] = await follow(steps, tree)
-    assert " passed" in proved
-    assert "failed" not in proved
-    await _is_in_our_style(steps, tree)
-
-
-async def test_a_tool_of_the_agent_is_added_as_documented_and_is_offered(tree: Path) -> None:
-    steps = recipe("add-a-tool")
-    [proved] = await follow(steps, tree)
-    assert " passed" in proved
-    assert "failed" not in proved
-    await _is_in_our_style(steps, tree)
-
-
-async def test_an_agent_node_is_added_as_documented_and_runs_in_the_graph(tree: Path) -> None:
-    steps = recipe("add-an-agent-node")
-    [proved] = await follow(steps, tree)
-    assert " passed" in proved
-    assert "failed" not in proved
-    await _is_in_our_style(steps, tree)
-
-
-@pytest.mark.whole
-async def test_an_endpoint_is_added_as_documented_and_answers(tree: Path) -> None:
-    steps = recipe("add-an-endpoint")
-    [proved] = await follow(steps, tree)
-    assert " passed" in proved
-    assert "failed" not in proved
     await _is_in_our_style(steps, tree)
 
 

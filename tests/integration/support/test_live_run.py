@@ -79,7 +79,13 @@ async def test_every_provider_passes_and_nothing_stays_open(machine):
 
 
 async def test_failures_are_reported_with_their_cause_and_without_secrets(machine):
-    meta, xendit, biteship, llm = await machine.start("meta", "xendit", "biteship", "groq")
+    """One run for all providers, because starting it costs more than its checks."""
+    providers = ("waha", "meta", "xendit", "biteship", "groq")
+    waha, meta, xendit, biteship, llm = await machine.start(*providers)
+    session = waha.sessions["default"]
+    del waha.history[session.me_lid]
+    del waha.history[LIST][0]["_data"]["Info"]["BroadcastRecipients"]
+    waha.fault("/presence", Status(500, done=True))
     meta.verified_name = "Butik Ayu"
     basic = b64encode(f"{xendit.key}:".encode()).decode()
     echo = f"Bad channel for {xendit.key}, {basic}, 0812-3000-0001 at {xendit.url}/x?t=1"
@@ -94,24 +100,15 @@ async def test_failures_are_reported_with_their_cause_and_without_secrets(machin
     assert "API_VALIDATION_ERROR: Bad channel for [secret], [secret], [number] at [url]" in output
     assert "FAILED  cleaning up after: a code waits for its amount" in output
     assert "ModelKeyInvalid at " in output
-    assert "waha: skipped, not set: LIVE_WAHA_KEY, LIVE_WAHA_URL, LIVE_WAHA_SESSION," in output
-    private = [v for k, v in machine.variables.items() if not k.endswith("MODEL")]
+    assert "azure: skipped, not set: LIVE_AZURE_KEY, LIVE_AZURE_MODEL, LIVE_AZURE_URL" in output
+    private = [v for k, v in machine.variables.items() if not k.endswith(("MODEL", "SESSION"))]
     assert [each for each in (*private, basic, "Butik Ayu", str(ROOT)) if each in output] == []
     assert [order["status"] for order in biteship.orders.values()] == ["cancelled"]
     assert "LIVE_META_NUMBER_ID is not Meta's test number" in output
     assert meta.calls == meta.made("GET", "/phone_numbers")
 
-
-async def test_a_phones_report_tells_untried_from_failed_and_quotes_no_chat(machine):
-    [waha] = await machine.start("waha")
-    session = waha.sessions["default"]
-    del waha.history[session.me_lid]
-    del waha.history[LIST][0]["_data"]["Info"]["BroadcastRecipients"]
-    waha.fault("/presence", Status(500, done=True))
-
-    status, output = await machine.test_live("waha")
-
-    assert (status, session.presence) == (1, "offline")
+    # a phone's report tells untried from failed, and quotes no chat
+    assert session.presence == "offline"
     assert "untried  the own chat is recognised\n          write a note to yourself" in output
     assert "FAILED  a broadcast list names its recipients" in output
     assert [each for each in (PERSONAL, RECIPIENT[1:], "@lid") if each in output] == []
