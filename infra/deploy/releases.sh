@@ -172,7 +172,10 @@ revision_of() {
 }
 
 # fits_schema TAG. Up to 0209, a rollback left the earlier release running on the newer schema.
-fits_schema() { [ "$(revision_of "$1")" = "$schema" ] || is_older "$schema" 0210; }
+fits_schema() {
+    needs=$(revision_of "$1")
+    [ "$needs" = "$schema" ] || { is_older "$needs" "$schema" && is_older "$schema" 0210; }
+}
 
 # Run the deployed release. The settings make plain Compose commands keep it, and keep them from
 # migrating. No database server is replaced.

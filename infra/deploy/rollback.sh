@@ -78,7 +78,7 @@ earlier=$(release "$way_back")
 revision=$(revision_of "$way_back")
 if [ "$revision" = "$schema" ]; then
     start_earlier_release
-    step "The earlier release is running, with all data. 'make deploy' upgrades again"
+    step "The earlier release is running, and this run dropped nothing. 'make deploy' upgrades again"
     exit
 fi
 

@@ -60,15 +60,6 @@ async def beat_for_webhooks(database: Database) -> None:
         await asyncio.sleep(WEBHOOK_BEAT_INTERVAL.total_seconds())
 
 
-async def stalled_workers(database: Database, *, with_grace: bool = True) -> list[str]:
-    """Return the services of which no replica could take work for `MAX_SILENCE`, or ever.
-
-    With ``with_grace``, none counts until `START_GRACE` after a gateway has started.
-    """
-    async with system_transaction(database, SystemRole.OPERATOR) as connection:
-        return stalled_among(await read_beat_ages(connection), with_grace=with_grace)
-
-
 async def read_beat_ages(connection: AsyncConnection) -> dict[str, timedelta]:
     """Return the time since each service's last beat. Needs the operator role."""
     query = select(heartbeats.c.service, type_coerce(func.now() - heartbeats.c.beat_at, Interval))
@@ -76,7 +67,10 @@ async def read_beat_ages(connection: AsyncConnection) -> dict[str, timedelta]:
 
 
 def stalled_among(ages: Mapping[str, timedelta], *, with_grace: bool = True) -> list[str]:
-    """Return what `stalled_workers` does, from ages that were already read."""
+    """Return the services of which no replica could take work for `MAX_SILENCE`, or ever.
+
+    With ``with_grace``, none counts until `START_GRACE` after a gateway has started.
+    """
     if with_grace and ages.get(_GATEWAY, timedelta(0)) < START_GRACE:
         return []
     return [name for name in WORKERS.values() if ages.get(name, MAX_SILENCE) >= MAX_SILENCE]

@@ -200,13 +200,11 @@ TURN = (
         name="history-answered",
         breaks="messages from hours ago are answered as if new",
         file="services/commerce-agent/src/commerce_agent/domain/services/turn_rules.py",
-        old="return from_history or now - sent_at > MAX_MESSAGE_AGE",
-        new="return from_history",
+        old="return now - sent_at > MAX_MESSAGE_AGE",
+        new="return False",
         tests=(
-            "tests/unit/commerce_agent/domain/test_turn_rules.py"
-            "::test_old_and_history_messages_are_only_kept",
+            "tests/unit/commerce_agent/domain/test_turn_rules.py::test_old_messages_are_only_kept",
         ),
-        says="assert is_recovered(sent_at=NOW - age, now=NOW, from_history=from_history)"
-        " is recovered",
+        says="assert is_recovered(sent_at=NOW - age, now=NOW) is recovered",
     ),
 )

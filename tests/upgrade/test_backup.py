@@ -197,8 +197,12 @@ async def test_daily_backups_are_taken_once_a_day_and_expire(test_database, tmp_
     backups = AutomaticBackups(
         data_dir=data_dir, owner_url=test_database.owner_url, say=print, keep=2
     )
-    taken = await backups.take_if_due()
-    assert await backups.take_if_due() is None
+    await test_database.execute(
+        "INSERT INTO tenants (id, slug, name, wrapped_key) VALUES (gen_random_uuid(), 'a', 'A', '')"
+    )
+    await backups.schedule().check()
+    [taken] = set(data_dir.backups.iterdir()) - {old[-1], own}
+    await backups.schedule().check()
     await backups.before_migration()  # the schema is the newest
     assert set(data_dir.backups.iterdir()) == {old[-1], taken, own}
 

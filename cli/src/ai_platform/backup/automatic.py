@@ -3,7 +3,6 @@
 import os
 from collections.abc import Callable
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Final
 
 from ai_platform.backup.bucket.off_server import copy_now
@@ -66,11 +65,6 @@ class AutomaticBackups:
 
     def schedule(self) -> BackupSchedule:
         return BackupSchedule(folder=self._folder(), keep=self.keep, say=self.say)
-
-    async def take_if_due(self) -> Path | None:
-        """Take the daily backup unless there is one from the last 24 hours."""
-        keep = DEFAULT_KEEP_BACKUPS if self.keep is None else self.keep
-        return await self._folder().take_if_due(keep=keep)
 
     def _folder(self) -> BackupFolder:
         source = Source(

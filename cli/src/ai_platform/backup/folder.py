@@ -37,10 +37,6 @@ class BackupFolder:
         ages = (abs(time.time() - path.stat().st_mtime) for path in self._existing(DAILY))
         return timedelta(seconds=min(ages, default=DAY.total_seconds()))
 
-    async def take_if_due(self, *, keep: int) -> Path | None:
-        """Take the daily backup unless there is one from the last 24 hours."""
-        return None if self.daily_age() < DAY else await self.take(DAILY, keep=keep)
-
     async def take(self, kind: str, *, keep: int) -> Path:
         """Write a backup, and only then delete the oldest of its kind."""
         self.path.mkdir(mode=0o700, exist_ok=True)

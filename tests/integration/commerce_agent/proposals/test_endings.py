@@ -11,7 +11,11 @@ from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.work.kinds import KINDS
-from commerce_agent.infrastructure.persistence.work.queries import count_items, waits_of_chats
+from commerce_agent.infrastructure.persistence.work.queries import (
+    is_real,
+    read_items,
+    waits_of_chats,
+)
 from llm_worker.infrastructure.persistence.model_usage import ModelUsage
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
@@ -49,9 +53,8 @@ async def work(chat):
     env = chat.chat_env
     days = waits_of_chats("Asia/Jakarta", date(2020, 1, 1), date(2100, 1, 1))
     async with cards(chat).uow() as uow:
-        connection = uow.tx.connection
-        kinds = {kind.name for kind in KINDS if await count_items(connection, env.tenant, kind)}
-        waits = await connection.execute(days.select(), {"tenant": env.tenant})
+        kinds = {item.kind.name for item in await read_items(uow.tx, KINDS, is_real)}
+        waits = await uow.tx.connection.execute(days.select(), {"tenant": env.tenant})
         return kinds, bool(waits.all())
 
 

@@ -7,13 +7,19 @@ import pytest
 from gateway.infrastructure.heartbeat_url import _find_problem
 from shared.config.settings import QueueSettings
 from shared.kernel.tasks import Queue, Task
-from shared.messaging.heartbeats import WORKERS, record_gateway_start, stalled_workers
+from shared.messaging.heartbeats import WORKERS, read_beat_ages, record_gateway_start, stalled_among
 from shared.messaging.status import queue_status
+from shared.persistence.database import SystemRole, system_transaction
 from tests.support.queue_bench import open_bench, quick
 from tests.support.servers.ports import free_port
 from tests.support.waiting import until
 
 AGE = "UPDATE heartbeats SET beat_at = beat_at - $1::interval"
+
+
+async def stalled_workers(database, **options):
+    async with system_transaction(database, SystemRole.OPERATOR) as connection:
+        return stalled_among(await read_beat_ages(connection), **options)
 
 
 async def test_a_worker_that_never_reported_is_stalled_after_the_grace(postgres_bench):

@@ -18,18 +18,15 @@ def test_turn_waits_for_a_pause_up_to_the_maximum_delay(waited: int, due_in: int
 
 
 @pytest.mark.parametrize(
-    ("age", "from_history", "recovered"),
+    ("age", "recovered"),
     [
-        (timedelta(hours=2), False, False),
-        (timedelta(hours=2, seconds=1), False, True),
-        (timedelta(0), True, True),
-        (timedelta(hours=-1), False, False),
+        (timedelta(hours=2), False),
+        (timedelta(hours=2, seconds=1), True),
+        (timedelta(hours=-1), False),
     ],
 )
-def test_old_and_history_messages_are_only_kept(
-    age: timedelta, from_history: bool, recovered: bool
-) -> None:
-    assert is_recovered(sent_at=NOW - age, now=NOW, from_history=from_history) is recovered
+def test_old_messages_are_only_kept(age: timedelta, recovered: bool) -> None:
+    assert is_recovered(sent_at=NOW - age, now=NOW) is recovered
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ from langchain_core.messages import ToolMessage
 
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
 from commerce_agent.infrastructure.persistence.work.kinds import KINDS
-from commerce_agent.infrastructure.persistence.work.queries import count_items
+from commerce_agent.infrastructure.persistence.work.queries import is_real, read_items
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
 from tests.support.commerce.agent import provider as provider
@@ -228,8 +228,7 @@ class Sale:
         await env.container.sweeper.review_quiet_chats()
         await self.chat.send([])
         async with PhoneChat(env, self.model).uow() as uow:
-            connection = uow.tx.connection
-            kinds = {kind.name for kind in KINDS if await count_items(connection, env.tenant, kind)}
+            kinds = {item.kind.name for item in await read_items(uow.tx, KINDS, is_real)}
         conversation = await env.conversation()
         # an open question to staff is shown in place of the agreed order, until it is answered
         is_listed = kinds & {"agreed_orders", "answers"} and conversation["agreed_at"]

@@ -154,15 +154,6 @@ class EndpointChanges:
     active: bool | None = None
 
 
-class EventFanOut(Protocol):
-    async def handle(self, claim: Claim) -> None:
-        """Create one delivery for each event that an endpoint has not had yet, even across crashes.
-
-        Raises `ClaimLost`.
-        """
-        ...
-
-
 ROTATION_OVERLAP: Final = timedelta(days=1)
 """The time for which the previous secret also signs after a rotation."""
 

@@ -39,9 +39,9 @@ class BufferRule:
         return min(now + self.quiet, first_unanswered_at + self.max_wait)
 
 
-def is_recovered(*, sent_at: datetime, now: datetime, from_history: bool = False) -> bool:
+def is_recovered(*, sent_at: datetime, now: datetime) -> bool:
     """Check whether a message is only stored, not answered, because it is too old."""
-    return from_history or now - sent_at > MAX_MESSAGE_AGE
+    return now - sent_at > MAX_MESSAGE_AGE
 
 
 def model_retry_delay(

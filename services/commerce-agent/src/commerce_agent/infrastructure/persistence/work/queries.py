@@ -17,7 +17,6 @@ from sqlalchemy import (
     union,
     union_all,
 )
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.conversation_queries import MAX_COUNT
 from commerce_agent.domain.entities.proposals.proposal import ProposalStatus
@@ -103,12 +102,6 @@ async def read_items(
         values = {"due_at": due_at, "is_overdue": is_overdue, "alerts": Alerts(row.alerts)}
         items.append(from_row(WorkItem, row._mapping, kind=kind, **values))
     return sorted(items, key=lambda item: (item.due_at is None, item.due_at or item.opened_at))
-
-
-async def count_items(connection: AsyncConnection, tenant_id: TenantId, kind: WorkKind) -> int:
-    """Count all of a kind's items, without tests."""
-    query = select(func.count()).select_from(_visible(kind, EVERYTHING, is_real).subquery())
-    return (await connection.execute(query, {"tenant": tenant_id})).scalar_one()
 
 
 def waits_of_chats(zone: str, first: date, last: date) -> Subquery:
