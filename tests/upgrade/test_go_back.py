@@ -10,12 +10,15 @@ from ai_platform.embedded.postgres import SUPERUSER
 from shared.persistence.connect import connect
 from shared.persistence.migrate import migrate
 from shared.persistence.roles import OWNER
+from shared.security.crypto import new_secret_key
 from tests.support.backups import SCHEMA, refusal, run, value
 from tests.upgrade.release import RELEASES, read_rows
 
 SINCE = """
     INSERT INTO customers (tenant_id, id, name, created_at)
     SELECT id, gen_random_uuid(), 'Baru', platform_now() FROM tenants WHERE slug = 'kopi-senja';
+    INSERT INTO heartbeats VALUES ('messenger', now())
+    ON CONFLICT (service) DO UPDATE SET beat_at = now();
     UPDATE memberships SET active = false WHERE email = 'agent@kopi-senja.example';
     INSERT INTO installation (state) VALUES ('replaced')
     ON CONFLICT (id) DO UPDATE SET state = 'replaced'
@@ -62,11 +65,14 @@ async def test_an_upgrade_is_undone_exactly_and_a_later_rollback_repeats_nothing
 
         await migrate(url)
         await execute(url, SINCE)
+        assert "have run since the backup" in refusal(*go_back, "--never-ran", env=env)
+        assert "does not decrypt" in refusal(*go_back, env=env | {"MASTER_KEY": new_secret_key()})
         said = run(*go_back, env=env).stdout
         assert "- Customers: 1\n" in said
         assert await value(url, "SELECT count(*) FROM customers WHERE name = 'Baru'") == 1
         done = run(*go_back, "--drop-newer-data", env=env)
         assert "stay deactivated: agent@kopi-senja.example." in done.stdout, done.stderr
+        assert "not from an earlier one" in refusal(*go_back, "--drop-newer-data", env=env)
         after = await read_rows(url)
 
     assert after["alembic_version"] == [{"version_num": release.schema}]

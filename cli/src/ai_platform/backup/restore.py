@@ -210,8 +210,8 @@ def _choose_keys(archive: ArchiveReader, sources: Sequence[Keys], *, without_sec
     )
     raise CommandFailed(
         f"{problem}. Nothing was changed. Set MASTER_KEY and API_KEY_PEPPER to those of the "
-        f"installation that was backed up. {hint}. If they are lost, --without-secrets restores "
-        "everything else"
+        f"installation that was backed up. {hint}. If they are lost, "
+        "`restore --without-secrets` restores everything else"
     )
 
 

@@ -7,7 +7,12 @@ import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.commands.backup import guarded, open_archive
-lazy from ai_platform.backup.go_back import describe_newer_data, drop_newer_data, restore_unchanged
+lazy from ai_platform.backup.go_back import (
+    describe_newer_data,
+    drop_newer_data,
+    require_way_back,
+    restore_unchanged,
+)
 lazy from ai_platform.backup.installation import key_sources, open_source
 
 
@@ -36,12 +41,13 @@ def go_back(
 async def _go_back(file: Path, named_dir: Path | None, *, drops: bool, never_ran: bool) -> str:
     with open_archive(file) as archive:
         async with open_source(named_dir) as source:
-            lines = [f"The database is back at schema {archive.manifest.revision}."]
+            await require_way_back(source, archive, key_sources(source.data_dir))
+            done = f"The database is back at schema {archive.manifest.revision}."
             if never_ran:
-                await restore_unchanged(source, archive, key_sources(source.data_dir))
-            elif drops:
-                lines += await drop_newer_data(source, archive, key_sources(source.data_dir))
-                lines.append("What was waiting in the backup is not sent again.")
-            else:
-                return await describe_newer_data(source, archive.manifest)
-    return "\n".join(lines)
+                await restore_unchanged(source, archive)
+                return done
+            loss = await describe_newer_data(source, archive.manifest)
+            if not drops:
+                return loss
+            lines = [loss, done, *await drop_newer_data(source, archive)]
+    return "\n".join([*lines, "What was waiting in the backup is not sent again."])

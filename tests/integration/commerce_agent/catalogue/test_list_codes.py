@@ -2,6 +2,7 @@
 
 import itertools
 import random
+from io import BytesIO
 
 import pytest
 import pytest_asyncio
@@ -257,6 +258,13 @@ async def test_a_line_that_only_mentions_a_code_is_other_goods(lists):
     await update(lists, "Mika Lampu 34900KC115 15rb")
 
     assert (await shelf(lists))["34900KC115"] == ("Lampu Depan", 35_000)
+
+
+async def test_a_plain_list_says_that_its_encoding_was_guessed(lists):
+    file = BytesIO("Kue José Rp 15000\nTeh Rp 5000".encode("cp1252"))
+    report = await lists.sheets.import_file(lists.tenant.id, file)
+
+    assert "encoding_guessed" in [warning.code for warning in report.warnings]
 
 
 async def test_one_name_under_two_headings_finds_both_products(lists):

@@ -221,7 +221,7 @@ async def test_debtors_that_do_not_fit_the_sheet_follow_it(shirts, record, http,
 
     summary = await summary_of(http, owner, FEBRUARY)
 
-    assert summary["owed"]["and 2 more"] == sum(summary["owed_rest"].values()) == 200_000
+    assert summary["owed"]["2 more, listed below"] == sum(summary["owed_rest"].values()) == 200_000
     assert {*summary["owed"], *summary["owed_rest"]} >= {f"Siti {number}" for number in range(14)}
 
 

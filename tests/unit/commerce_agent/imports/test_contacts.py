@@ -97,6 +97,11 @@ TEL:08135550
 """
 
 
+def test_a_vcard_is_read_in_the_charset_that_it_declares():
+    card = "BEGIN:VCARD\nFN;CHARSET=Windows-1251:Иван\nTEL:081355501207\nEND:VCARD\n"
+    assert customers(card.encode("cp1251")).values("name") == ["Иван"]
+
+
 @pytest.mark.parametrize("line_end", ["\n", "\r\n"])
 def test_vcards_of_each_version(line_end):
     parsed = customers(VCARDS.replace("\n", line_end))

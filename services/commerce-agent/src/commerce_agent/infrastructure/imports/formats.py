@@ -6,7 +6,7 @@ from typing import Final
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.options import BadImportOption
 from commerce_agent.application.services.imports.report import Warnings
-from commerce_agent.application.services.imports.table import Table
+from commerce_agent.application.services.imports.table import ENCODING_GUESSED, Table
 from commerce_agent.infrastructure.imports.csv_reader import read_csv
 from commerce_agent.infrastructure.imports.vcard_reader import read_vcards
 from commerce_agent.infrastructure.imports.workbook_reader import read_workbook
@@ -16,6 +16,7 @@ from shared.media.encoding import NotText, decode_text, without_padding
 COMPOUND_FILE: Final = b"\xd0\xcf\x11\xe0"
 """The start of an .xls file, and of any workbook that has a password."""
 _WORKBOOKS: Final = (b"PK\x03\x04", COMPOUND_FILE)
+_VCARD_CHARSET: Final = re.compile(rb"(?is)\s*BEGIN:VCARD.*?;CHARSET=([\w-]+)")
 _UNSUPPORTED: Final = {
     rb"%PDF": "a PDF document",
     rb"\x89PNG|\xff\xd8\xff|RIFF....WEBP": "a picture",
@@ -49,8 +50,9 @@ def _decode(data: bytes, encoding: str | None, warnings: Warnings) -> str:
     """Decode with the caller's encoding, else detect one. A guess is reported as a warning."""
     if encoding:
         return _decode_as(data, encoding)
+    declared = _VCARD_CHARSET.match(data)
     try:
-        text, guess = decode_text(data)
+        text, guess = decode_text(data, declared[1].decode() if declared else "")
     except NotText as error:
         raise UnreadableFile(
             "this file is not text, or has control characters: save the list as .xlsx or CSV"
@@ -67,7 +69,7 @@ def _decode(data: bytes, encoding: str | None, warnings: Warnings) -> str:
         line = text.count("\n", 0, first.start())
         example = text.split("\n", line + 1)[line].strip()[:80]
         warnings.add(
-            "encoding_guessed",
+            ENCODING_GUESSED,
             f"text that is not UTF-8 was read as {guess}, first in line {line + 1}: {example!r}. "
             "If that looks wrong, set the encoding or save the file as CSV UTF-8",
         )

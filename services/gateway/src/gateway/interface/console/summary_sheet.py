@@ -71,7 +71,7 @@ def sheet_of(summary: FinancialSummary) -> Sheet:
         named, totals = lists[name](summary)
         shown = [*named[: _MAX_NAMES[name]]]
         if rest := named[len(shown) :]:
-            others = _("and %(count)s more", count=figure(len(rest)))
+            others = _("%(count)s more, listed below", count=figure(len(rest)))
             shown.append(Line(others, sum(each.amount for each in rest)))
             continued.append(Section(f"{name}_rest", _("%(title)s (continued)", title=title), rest))
         right.append(Section(name, title, [*shown, *totals]))

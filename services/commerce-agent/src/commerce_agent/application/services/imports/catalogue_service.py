@@ -45,7 +45,7 @@ from commerce_agent.application.services.imports.reading.rows import ReadList
 from commerce_agent.application.services.imports.repairs.consent import Repairs
 from commerce_agent.application.services.imports.report import ColumnRead, FileReport, Warnings
 from commerce_agent.application.services.imports.runner import ImportReport, SheetImport
-from commerce_agent.application.services.imports.table import PLAIN_TEXT
+from commerce_agent.application.services.imports.table import ENCODING_GUESSED, PLAIN_TEXT
 from commerce_agent.application.services.imports.undo import NothingToUndo, UndoReport, undo_batch
 from commerce_agent.application.services.imports.units.counting import CountingRules
 from commerce_agent.application.services.imports.updates.plan import ListUpdate
@@ -217,17 +217,21 @@ class CatalogueSheets:
         self, stack: AsyncExitStack, file: BinaryIO | ReadList, request: ParseRequest
     ) -> tuple[Sheet | ReadList, FileReport]:
         """Parse a file. Plain text becomes the rows of a list."""
+        report = FileReport(layout=PLAIN_TEXT, header_row=0)
         if not isinstance(file, ReadList):
             sheet = await stack.enter_async_context(self.files.parse(file, request))
             if sheet.report.layout != PLAIN_TEXT or sheet.rows_expected > limits.LIST_LINES:
                 return sheet, sheet.report
 
+            report.warnings = [
+                each for each in sheet.report.warnings if each.code == ENCODING_GUESSED
+            ]
             file.seek(0)
             text = await asyncio.to_thread(
                 self.files.text_of, file.read(), request.options.encoding
             )
             file = await asyncio.to_thread(read_without_model, text or "", request.currency)
-        return file, FileReport(expected=len(file.rows), layout=PLAIN_TEXT, header_row=0)
+        return file, replace(report, expected=len(file.rows))
 
     async def _plan(
         self,

@@ -9,6 +9,7 @@ from commerce_agent.domain.services.imports.cells import Cell
 MAX_COLUMNS: Final = 1000
 MAX_CELL_LENGTH: Final = 32_767
 """Excel's own limit, in characters."""
+ENCODING_GUESSED: Final = "encoding_guessed"
 PLAIN_TEXT: Final = "text"
 """The layout of a table that was made from lines that end in a price."""
 
