@@ -10,6 +10,8 @@ import pytest_asyncio
 
 from ai_platform.audit.audit import RULES
 from shared.persistence.connect import connect
+from shared.persistence.provisioning import provision, role_url
+from shared.persistence.roles import OWNER, RUNTIME
 from tests.support.servers.hosted_postgres import hosted_postgres
 from tests.support.servers.postgres import installed_bin_dir
 from tests.support.servers.up import ai_platform
@@ -83,7 +85,26 @@ def new_database(hosted, tmp_path):
         database = f"{tmp_path.name}_{name}"
         done = run("database", "setup", hosted.admin_url, "--name", database, env=passwords)
         urls = dict(line.split("=", 1) for line in done.stdout.splitlines())
-        places = {"MEDIA_DIR": str(tmp_path / name), "XDG_DATA_HOME": str(tmp_path)}
-        return urls | KEYS | places
+        return urls | _keys_and_places(tmp_path, name)
 
     return make
+
+
+@pytest.fixture
+def bare_database(hosted, tmp_path):
+    """Like `new_database`, but without the schema, which a restore would drop and build again."""
+
+    async def make(name):
+        database = f"{tmp_path.name}_{name}"
+        await provision(hosted.admin_url, database, passwords={OWNER: "owner", RUNTIME: "app"})
+        urls = {
+            "DATABASE_URL": role_url(hosted.admin_url, database, RUNTIME, "app"),
+            "DATABASE_MIGRATION_URL": role_url(hosted.admin_url, database, OWNER, "owner"),
+        }
+        return urls | _keys_and_places(tmp_path, name)
+
+    return make
+
+
+def _keys_and_places(folder, name):
+    return KEYS | {"MEDIA_DIR": str(folder / name), "XDG_DATA_HOME": str(folder)}

@@ -15,8 +15,8 @@ from commerce_agent.domain.entities.channels.server_address import hosted_sessio
 from shared.persistence.connect import connect
 from shared.security.crypto import new_secret_key
 from tests.support.backups import backup as backup
+from tests.support.backups import bare_database as bare_database
 from tests.support.backups import hosted as hosted
-from tests.support.backups import new_database as new_database
 from tests.support.backups import refusal, run, violations_without_services
 from tests.support.fakes.fake_llm import CallTools, Say
 from tests.support.fakes.fake_meta import ACCESS_TOKEN, APP_SECRET
@@ -67,9 +67,9 @@ async def test_every_encrypted_value_is_handled(test_database):
     assert calls == ENCRYPTING
 
 
-async def test_an_external_database_gets_the_new_keys(backup, new_database):
-    whole = new_database("whole")
-    lost = new_database("lost")
+async def test_an_external_database_gets_the_new_keys(backup, bare_database):
+    whole = await bare_database("whole")
+    lost = await bare_database("lost")
     lost |= {"MASTER_KEY": new_secret_key(), "API_KEY_PEPPER": new_secret_key()}
     no_keys = backup.with_name("no-keys.zip")
     flag = "--without-secrets"
@@ -90,10 +90,10 @@ async def test_an_external_database_gets_the_new_keys(backup, new_database):
 
 
 async def test_a_known_pepper_keeps_the_api_keys_and_hosted_numbers_get_the_servers_key(
-    backup, new_database, tmp_path
+    backup, bare_database, tmp_path
 ):
-    old = new_database("old")
-    new = new_database("new")
+    old = await bare_database("old")
+    new = await bare_database("new")
     assert run("restore", backup, env=old).returncode == 0
     connection = await connect(old["DATABASE_MIGRATION_URL"])
     try:
