@@ -4,6 +4,7 @@ WAHA, Midtrans and the model are local servers that enforce their providers' doc
 """
 
 import asyncio
+import filecmp
 import json
 import os
 import re
@@ -12,6 +13,7 @@ import subprocess
 import sys
 import sysconfig
 import zipfile
+from importlib.util import cache_from_source
 from pathlib import Path
 
 import httpx2
@@ -40,12 +42,20 @@ def _run(*command, cwd, env=None):
 
 
 def _copy_bytecode(venv):
-    """Spare compiling the libraries again. Python ignores a file that does not fit its source."""
+    """Spare compiling everything again. Python ignores a file that does not fit its source."""
     ours = Path(sysconfig.get_path("purelib"))
     [theirs] = venv.glob("lib/*/site-packages")
     for folder in ours.rglob("__pycache__"):
         if (target := theirs / folder.relative_to(ours)).parent.is_dir():
             shutil.copytree(folder, target, dirs_exist_ok=True)
+    for package in (ROOT / "shared", *ROOT.glob("cli/src/*"), *ROOT.glob("services/*/src/*")):
+        for source in package.rglob("*.py"):
+            compiled = Path(cache_from_source(source))
+            installed = theirs / source.relative_to(package.parent)
+            if compiled.exists() and installed.exists() and filecmp.cmp(source, installed):
+                shutil.copystat(source, installed)  # bytecode names its source's time
+                (installed.parent / "__pycache__").mkdir(exist_ok=True)
+                shutil.copyfile(compiled, cache_from_source(installed))
 
 
 @pytest.fixture(scope="module")
