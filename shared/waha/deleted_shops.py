@@ -1,8 +1,10 @@
 """Unlinks the phones of deleted shops from WAHA."""
 
+from contextlib import AbstractAsyncContextManager
 from datetime import timedelta
 from typing import Final
 
+import httpx2
 import structlog
 from sqlalchemy import delete, select
 
@@ -40,6 +42,7 @@ async def try_unlink(
     settings: PlatformSettings, session: str, shop_id: TenantId, own: OwnServer | None = None
 ) -> bool:
     """Unlink and delete one session, and return whether that has worked."""
+    server: AbstractAsyncContextManager[httpx2.AsyncClient]
     if own:
         url, key = own
         headers = {"X-Api-Key": key} if key else None
