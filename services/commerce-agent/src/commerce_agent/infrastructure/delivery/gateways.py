@@ -109,8 +109,9 @@ class SandboxCouriers:
         if fee is None:
             reason = Detail("the courier has no such service")
             raise BookingRefused(reason, reason=reason)
+        milliseconds = request.reference.int >> 80  # `time` is wrong in the UUID class of asyncpg
         ticks = (request.reference.int >> 32) % _TICKS_PER_MILLISECOND
-        waybill = f"DEMO{request.reference.time * _TICKS_PER_MILLISECOND + ticks}"
+        waybill = f"DEMO{milliseconds * _TICKS_PER_MILLISECOND + ticks}"
         return replace(await self.booking(waybill), price=fee)
 
     async def booking(self, provider_id: str) -> Booking:
