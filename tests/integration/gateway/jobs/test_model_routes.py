@@ -168,7 +168,7 @@ async def test_the_next_version_keeps_the_key_while_it_goes_to_the_same_address(
     assert (moved.status_code, moved.json()["version"]) == (200, 3)
 
 
-async def test_ones_own_model_stands_before_the_platforms_until_it_is_put_out_of_use(
+async def test_ones_own_model_stands_before_the_platforms_until_the_shop_asks_for_that(
     http: httpx2.AsyncClient, key: dict[str, str], gateway_db: TestDatabase
 ) -> None:
     path = "/v1/llm-configs/default-smart"
@@ -182,8 +182,10 @@ async def test_ones_own_model_stands_before_the_platforms_until_it_is_put_out_of
     assert (await http.get(path, headers=other)).json() == platform
 
     assert (await http.delete(path, headers=key)).status_code == 204
-    assert (await http.get(path, headers=key)).json() == platform
+    is_problem(await http.get(path, headers=key), 404, "llm_config_not_found")
     is_problem(await http.delete(path, headers=key), 404, "llm_config_not_found")
+    assert (await http.delete(f"{path}?use_platform=true", headers=key)).status_code == 204
+    assert (await http.get(path, headers=key)).json() == platform
     (version,) = (await http.get(f"{path}/versions", headers=key)).json()["data"]
     assert (version["version"], version["active"], version["model"]) == (1, False, "qwen3:8b")
     assert version["created_at"]
