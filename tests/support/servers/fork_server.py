@@ -318,6 +318,7 @@ def main() -> None:
         importlib.import_module(module)
     use_template_cache()
     _build_routes()
+    _load_regions()
     gc.collect()
     gc.freeze()  # children would copy every page that a collection touches
     gc.enable()
@@ -327,6 +328,13 @@ def main() -> None:
     os.dup2(nothing, 0)
     os.close(nothing)
     _fork_on_request(ours)
+
+
+def _load_regions() -> None:
+    """Or each gateway loads them ten seconds after its start, in some test's time."""
+    from commerce_agent.domain.services.delivery.regions import load_regions
+
+    load_regions()
 
 
 def _build_routes() -> None:
