@@ -331,7 +331,7 @@ def main() -> None:
 
 
 def _load_regions() -> None:
-    """Or each gateway loads them ten seconds after its start, in some test's time."""
+    """Load the regions once for all children. Each gateway would do it in the middle of a test."""
     from commerce_agent.domain.services.delivery.regions import load_regions
 
     load_regions()
